@@ -18,8 +18,6 @@ import java.util.stream.Stream;
  * @param topics all of the mirror, by their names on the destination
  */
 public record OrderAdvice(String mirror, MirrorSettings settings, Collection<String> topics) {
-    /** The key of {@link #setting} in the details of a source check. */
-    public static final String DETAIL = "order";
 
     /** Schema Registry and Karapace, Apicurio, and the names that Debezium's guides give the schema history. */
     private static final Pattern SCHEMAS =

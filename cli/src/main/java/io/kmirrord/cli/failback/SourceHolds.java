@@ -5,7 +5,7 @@ import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.bridge.hold.MovedList;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.plan.Texts;
-import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.HoldOutcome;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The holds of a switchover's source. Immutable.
@@ -41,17 +40,12 @@ public record SourceHolds(Map<UUID, Hold> holds, long lastAttempt, Set<String> l
         Set<String> listeners = new TreeSet<>();
         LongSummaryStatistics attempts = new LongSummaryStatistics();
         for (RecordValue.Outcome response : responses) {
-            response.details().forEach((key, value) -> {
-                List<String> items = Stream.of(value.split(",", -1))
-                        .filter(one -> !one.isEmpty())
-                        .toList();
-                if (key.equals(DaemonRequest.HoldRequest.LISTENERS)) {
-                    listeners.addAll(items);
-                } else {
-                    Hold hold = Hold.parse(key);
-                    attempts.accept(hold.attempt());
-                    items.forEach(id -> holds.put(UUID.fromString(id), hold));
-                }
+            HoldOutcome listed = HoldOutcome.of(response.details());
+            listeners.addAll(listed.listeners());
+            listed.holds().forEach((text, ids) -> {
+                Hold hold = Hold.parse(text);
+                attempts.accept(hold.attempt());
+                ids.forEach(id -> holds.put(id, hold));
             });
         }
         return new SourceHolds(holds, attempts.getMax(), listeners);

@@ -174,9 +174,7 @@ public record Change(
                             .toList(),
                     Map.of());
         }
-        for (String key : List.of(ChangeReport.LEFT_BEHIND, ChangeReport.RECOVERY_POINT, ChangeReport.NOT_CONSISTENT)) {
-            Optional.ofNullable(reviewed.details().get(key)).ifPresent(value -> recorded.put(key, value));
-        }
+        recorded.putAll(reviewed.guarantees());
         return finish(destination, plan, reviewed, recorded);
     }
 

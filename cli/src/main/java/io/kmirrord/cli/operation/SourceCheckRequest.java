@@ -6,17 +6,17 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.plan.CheckPlan;
 import io.kmirrord.cli.report.CheckReport;
 import io.kmirrord.statemachine.settings.Plural;
-import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.CheckOutcome;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statetopic.OrderAdvice;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Has every daemon beside a broker check a mirror's source, and waits for all of them. For one thread.
@@ -24,6 +24,9 @@ import java.util.TreeSet;
  * @param advises whether it warns about the order of topics, which a readiness report does itself
  */
 public record SourceCheckRequest(Invocation call, Duration timeout, boolean advises) {
+    private static final CheckOutcome.Start NOT_TESTED =
+            new CheckOutcome.Accepted("the destination was not tested, because a daemon runs an earlier release", "");
+
     public SourceCheckRequest(Invocation call, Duration timeout) {
         this(call, timeout, true);
     }
@@ -54,7 +57,7 @@ public record SourceCheckRequest(Invocation call, Duration timeout, boolean advi
                 outcome -> false,
                 Requests.Cleanup.PARTS);
         var rows = new ArrayList<CheckReport.Row>();
-        Map<String, String> details = new HashMap<>();
+        List<CheckOutcome> responses = new ArrayList<>();
         for (int node : nodes) {
             var heartbeat = destination.read(StateView::heartbeats).get(node);
             var host = heartbeat == null ? "-" : heartbeat.host();
@@ -62,12 +65,16 @@ public record SourceCheckRequest(Invocation call, Duration timeout, boolean advi
             if (outcome == null) {
                 rows.add(silent(destination, node, host));
             } else {
-                details.putAll(outcome.details());
+                responses.add(CheckOutcome.of(outcome.details()));
                 rows.addAll(CheckReport.rows(node, host, outcome));
             }
         }
         CheckReport report = new CheckReport(plan.mirror(), rows);
-        String order = details.get(OrderAdvice.DETAIL);
+        String order = responses.stream()
+                .map(CheckOutcome::orderAdvice)
+                .filter(advice -> !advice.isEmpty())
+                .findFirst()
+                .orElse(null);
         // The advice assumes an existing mirror and all its topics, which a check for a reversal need not have.
         if (order != null
                 && advises
@@ -76,29 +83,28 @@ public record SourceCheckRequest(Invocation call, Duration timeout, boolean advi
             call.note("warning: " + order);
         }
         if (start && report.isOk()) {
-            requireStart(report, details);
+            requireStart(
+                    report,
+                    responses.stream()
+                            .flatMap(response -> response.start().stream())
+                            .findFirst()
+                            .orElse(NOT_TESTED));
         }
         return report;
     }
 
     /** A missing confirmation is no rejection: only the operator can give it. */
-    private void requireStart(CheckReport report, Map<String, String> details) {
-        String rejected = details.get(DaemonRequest.CheckRequest.START_REJECTED);
-        if (rejected != null) {
+    private void requireStart(CheckReport report, CheckOutcome.Start start) {
+        if (start instanceof CheckOutcome.Rejected rejected) {
             call.note(report.summary() + ", but the destination checks failed; nothing was changed");
             throw CliError.REFUSED_BY_DAEMON
-                    .with("preview", report.mirror(), rejected, "")
-                    .withReason(details.get("code"));
+                    .with("preview", report.mirror(), rejected.reason(), "")
+                    .withReason(rejected.code());
         }
-        String untested = details.getOrDefault(
-                DaemonRequest.CheckRequest.START_ACCEPTED,
-                "the destination was not tested, because a daemon runs an earlier release");
-        if (!untested.isEmpty()) {
-            call.note("check " + report.mirror() + ": " + untested);
-        }
-        String retention = details.get(DaemonRequest.StartPreview.RETENTION);
-        if (retention != null) {
-            call.note("check " + report.mirror() + ": " + retention);
+        if (start instanceof CheckOutcome.Accepted accepted) {
+            Stream.of(accepted.untested(), accepted.retention())
+                    .filter(note -> !note.isEmpty())
+                    .forEach(note -> call.note("check " + report.mirror() + ": " + note));
         }
     }
 

@@ -32,6 +32,13 @@ public final class Texts {
 
     /** Returns the first ten in order and how many more there are; "none" for none. */
     public static String some(Collection<String> names) {
-        return names.isEmpty() ? "none" : NameList.sorted(names, SHOWN).text();
+        return names.isEmpty() ? "none" : some(new NameList(List.copyOf(names), 0));
+    }
+
+    /** The same for a list that a daemon may already have shortened. */
+    public static String some(NameList list) {
+        return new NameList(list.names().stream().sorted().toList(), list.omitted())
+                .limit(SHOWN)
+                .text();
     }
 }

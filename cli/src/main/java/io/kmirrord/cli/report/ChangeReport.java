@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.assessment.MoveEffect;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,11 +26,12 @@ import org.jspecify.annotations.Nullable;
  * @param phase how far the command went
  * @param steps what was done, or would be
  * @param partitions how far each got; empty unless the command waited
- * @param details what a daemon answered besides
+ * @param details further facts, only for display
  * @param recoveryPoint null unless a consistent failover reports it
  * @param findings of a stop, failover, promotion, switchover or failback; empty for other commands
  * @param loss of a stop or failover, or of a switchover that has proven it; otherwise null
  * @param rpoBounds of the topics that a stop or failover opened and that have a limit; null where {@code loss} is
+ * @param shortfalls with their reasons; documents have them among the details
  */
 public record ChangeReport(
         String verb,
@@ -43,16 +45,30 @@ public record ChangeReport(
         List<MoveFinding> findings,
         @Nullable Figure loss,
         @Nullable List<RpoBound> rpoBounds,
+        @JsonIgnore Map<Shortfall, String> shortfalls,
         @JsonIgnore Layout layout)
         implements Report {
     /** Key among the details: the summary of {@link #recoveryPoint}. */
-    public static final String RECOVERY_POINT = "recovery point";
+    private static final String RECOVERY_POINT = "recovery point";
 
-    /** Key among the details: why a consistent failover did not keep its guarantee. */
-    public static final String NOT_CONSISTENT = "not consistent";
+    /** A guarantee that a move did not keep. It makes the result partial even if every partition is done. */
+    public enum Shortfall {
+        /** A promotion or switchover left something behind on the source, or that is unknown. */
+        LEFT_BEHIND("left behind"),
+        /** A consistent failover may have torn transactions. */
+        NOT_CONSISTENT("not consistent");
 
-    /** Key among the details: what a promotion left behind on the source, or why that is unknown. */
-    public static final String LEFT_BEHIND = "left behind";
+        private final String key;
+
+        Shortfall(String key) {
+            this.key = key;
+        }
+
+        /** Returns its key among the details of documents and of the history. */
+        public String key() {
+            return key;
+        }
+    }
 
     /** Progress of a command. */
     public enum Phase {
@@ -75,7 +91,20 @@ public record ChangeReport(
             List<PartitionResult> partitions,
             List<String> notes,
             Map<String, String> details) {
-        this(verb, mirror, phase, steps, partitions, notes, details, null, List.of(), null, null, Layout.PLAIN);
+        this(
+                verb,
+                mirror,
+                phase,
+                steps,
+                partitions,
+                notes,
+                details,
+                null,
+                List.of(),
+                null,
+                null,
+                Map.of(),
+                Layout.PLAIN);
     }
 
     /** Returns the same with the recovery point of a consistent failover. */
@@ -94,6 +123,24 @@ public record ChangeReport(
             copy.notes = Stream.concat(notes.stream(), moreNotes.stream()).toList();
             copy.details = all;
         });
+    }
+
+    /** Returns the same with further shortfalls and their reasons. */
+    public ChangeReport withShortfalls(Map<Shortfall, String> more) {
+        Map<Shortfall, String> all = new HashMap<>(shortfalls);
+        all.putAll(more);
+        ChangeReport report = changed(copy -> copy.shortfalls = all);
+        return report.with(List.of(), report.guarantees());
+    }
+
+    /** Returns the details that state the shortfalls and the recovery point, which the history keeps. */
+    public Map<String, String> guarantees() {
+        Map<String, String> stated = new TreeMap<>();
+        shortfalls.forEach((shortfall, reason) -> stated.put(shortfall.key(), reason));
+        if (recoveryPoint != null) {
+            stated.put(RECOVERY_POINT, RecoveryPointReport.summary(recoveryPoint));
+        }
+        return stated;
     }
 
     /** Returns the same with other results. */
@@ -167,7 +214,7 @@ public record ChangeReport(
 
     @Override
     public int exitCode() {
-        if (details.containsKey(LEFT_BEHIND) || details.containsKey(NOT_CONSISTENT)) {
+        if (!shortfalls.isEmpty()) {
             return ExitCode.PARTIAL;
         }
         if (allDone()) {
@@ -178,7 +225,7 @@ public record ChangeReport(
 
     public String summary() {
         var text = verb + " " + mirror + ": ";
-        if (details.containsKey(NOT_CONSISTENT)) {
+        if (shortfalls.containsKey(Shortfall.NOT_CONSISTENT)) {
             return text + "the result is not transactionally consistent";
         }
         return switch (phase) {
@@ -187,7 +234,7 @@ public record ChangeReport(
             case ENDED, OUT_OF_TIME ->
                 text
                         + ended()
-                        + (details.containsKey(LEFT_BEHIND) || (allDone() && hasIncompleteFinding())
+                        + (shortfalls.containsKey(Shortfall.LEFT_BEHIND) || (allDone() && hasIncompleteFinding())
                                 ? ", but the destination may be incomplete"
                                 : "");
         };
@@ -241,6 +288,7 @@ public record ChangeReport(
                 copy.findings,
                 copy.loss,
                 copy.rpoBounds,
+                copy.shortfalls,
                 copy.layout);
     }
 
@@ -253,6 +301,7 @@ public record ChangeReport(
         private List<MoveFinding> findings = ChangeReport.this.findings;
         private @Nullable Figure loss = ChangeReport.this.loss;
         private @Nullable List<RpoBound> rpoBounds = ChangeReport.this.rpoBounds;
+        private Map<Shortfall, String> shortfalls = ChangeReport.this.shortfalls;
         private Layout layout = ChangeReport.this.layout;
     }
 }

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.statemachine.view.CheckOutcome;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.SourceProbe;
 import io.kmirrord.statemachine.view.SourceProblem;
-import io.kmirrord.statetopic.OrderAdvice;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -70,14 +70,14 @@ public record CheckReport(
         if (answer.done()) {
             return List.of(new Row(node, host, true, "ok: " + answer.message(), ""));
         }
-        if (answer.details().isEmpty()) {
+        Map<String, SourceProblem> problems = CheckOutcome.of(answer.details()).problems();
+        if (problems.isEmpty()) {
             return List.of(new Row(node, host, false, answer.message(), "check the log of the daemon on node " + node));
         }
-        return answer.details().entrySet().stream()
-                .filter(one -> !one.getKey().equals(OrderAdvice.DETAIL))
-                .sorted(java.util.Map.Entry.comparingByKey())
+        return problems.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
                 .map(one -> {
-                    SourceProblem failed = SourceProblem.parse(one.getValue());
+                    SourceProblem failed = one.getValue();
                     SourceProbe probe = SourceProbe.of(one.getKey());
                     return new Row(
                             node,

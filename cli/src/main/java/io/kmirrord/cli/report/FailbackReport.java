@@ -3,8 +3,9 @@ package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.PartitionResult;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.TopicNames;
-import io.kmirrord.statemachine.view.DaemonRequest.StartPreview;
+import io.kmirrord.statemachine.view.PreviewOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ public record FailbackReport(
      * @param names of the mirror that was stopped
      */
     public static FailbackReport of(
-            String mirror, List<String> topics, boolean confirmed, String selection, TopicNames names) {
+            String mirror, NameList topics, boolean confirmed, String selection, TopicNames names) {
         List<String> notes = new ArrayList<>();
         notes.add("this cluster took over " + Texts.some(topics) + " from the source of mirror " + mirror
                 + "; starting that mirror again would truncate the records written since");
@@ -62,7 +63,7 @@ public record FailbackReport(
                 steps,
                 List.of(),
                 notes,
-                Map.of(StartPreview.TAKEN_OVER, String.join(",", topics)));
+                PreviewOutcome.NONE.withTakenOver(topics).details());
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statemachine.view.RecordValue;
-import java.util.List;
+import io.kmirrord.statemachine.view.SyncOutcome;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -19,20 +19,12 @@ import java.util.stream.Collectors;
 public record SyncNowReport(
         String mirror, boolean done, String message, Map<String, String> topics, Map<String, Integer> notSynced)
         implements Report {
-    private static final List<String> BECAME = List.of("started", "grown", "stopped");
 
     /** Reads what the daemon answered; details that this release does not know are left out. */
     public static SyncNowReport of(String mirror, RecordValue.Outcome outcome) {
-        var topics = new TreeMap<String, String>();
-        var counts = new TreeMap<String, Integer>();
-        outcome.details().forEach((name, value) -> {
-            if (BECAME.contains(name)) {
-                topics.put(name, value);
-            } else if (value.matches("[0-9]{1,9}")) {
-                counts.put(name, Integer.valueOf(value));
-            }
-        });
-        return new SyncNowReport(mirror, outcome.done(), outcome.message(), topics, counts);
+        SyncOutcome response = SyncOutcome.of(outcome.details());
+        return new SyncNowReport(
+                mirror, outcome.done(), outcome.message(), response.topics(), new TreeMap<>(response.notSynced()));
     }
 
     @Override

@@ -83,7 +83,7 @@ public record Start(
                 call,
                 state,
                 (run, plan) -> mode.dryRun()
-                        ? StartRun.withoutEmptyDetails(run.preview(plan))
+                        ? run.preview(plan).report("start")
                         : reminded(call, state, run.start(plan, List.of())));
     }
 

@@ -7,10 +7,6 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Json;
 import io.kmirrord.cli.operation.start.EndDrillRun;
-import io.kmirrord.cli.operation.start.StartRun;
-import io.kmirrord.cli.plan.CutDetails;
-import io.kmirrord.cli.plan.StopDetails;
-import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.assessment.CommandTarget;
 import io.kmirrord.statemachine.assessment.FindingCode;
@@ -19,11 +15,13 @@ import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.ComparisonCode;
-import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.PreviewOutcome;
 import io.kmirrord.statemachine.view.RecoverySets;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -58,15 +56,6 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
     /** The findings whose text quotes the coordinator's search, in every report. */
     private static final Set<FindingCode> QUOTING =
             EnumSet.of(FindingCode.NO_RECOVERY_POINT, FindingCode.OLD_RECOVERY_POINT);
-
-    /** Keys of details whose values have only figures and the mirror's own topics. */
-    private static final Set<String> OWN_DETAILS = Set.of(CutDetails.RECORDS, "generation", "topics", "would cut more");
-
-    private static final Set<String> GROUP_DETAILS =
-            Set.of("groups with active members", "groups past the truncation offset", "groups not checked");
-
-    /** Followed by a partition, whose records the value counts. */
-    private static final String WOULD_CUT = "would cut ";
 
     private static final Set<String> SHOWN_SETTINGS =
             Set.of(SourceSettings.PROFILE, TopicNames.PREFIX, TopicNames.SOURCE_PREFIX);
@@ -129,7 +118,7 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
             case "onSource", "unfinishedSwitchovers" -> quoting().nested(value);
             case "error" -> error(value);
             case "config", "settings" -> entries(value, key -> key, Disclosure::setting);
-            case "details" -> entries(value, key -> isLabel(key) || isOwn(key) ? key : sentence(key), this::detail);
+            case "details" -> entries(value, this::detailKey, this::detail);
             case "blocked" ->
                 value.isObject() ? entries(value, this::sentence, (key, names) -> nested(names)) : nested(value);
             case "openTransactions" ->
@@ -163,25 +152,25 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
 
     /** It starts only topics of the mirror, by name, so the coordinator names something else only to explain a rejection. */
     private static boolean isCompleteEndOfDrill(JsonNode report) {
-        JsonNode details = report.path("details");
+        Map<String, String> details = new HashMap<>();
+        report.path("details")
+                .properties()
+                .forEach(one -> details.put(one.getKey(), one.getValue().asText()));
         return report.path("verb").asText().equals(EndDrillRun.VERB)
-                && !details.has(StartRun.REFUSED)
-                && !details.has(DaemonRequest.StartPreview.REJECTED);
+                && PreviewOutcome.of(details).rejectsNothing();
     }
 
     private JsonNode detail(String key, JsonNode value) {
-        if (GROUP_DETAILS.contains(key)) {
-            return TextNode.valueOf(WITHHELD);
-        }
-        if (isScalar(value) || key.equals(DaemonRequest.StartPreview.REJECTED)) {
-            return value;
-        }
-        return (isOwn(key) ? unquoted() : this).sentences(value);
+        return switch (DetailKind.of(key, visible)) {
+            case CODE -> value;
+            case GROUPS -> TextNode.valueOf(WITHHELD);
+            case OWN -> isScalar(value) ? value : unquoted().sentences(value);
+            case TEXT, OTHER -> isScalar(value) ? value : sentences(value);
+        };
     }
 
-    private boolean isOwn(String key) {
-        return OWN_DETAILS.contains(key)
-                || (key.startsWith(WOULD_CUT) && visible.showsName(key.substring(WOULD_CUT.length())));
+    private String detailKey(String key) {
+        return DetailKind.of(key, visible) == DetailKind.OTHER ? sentence(key) : key;
     }
 
     private Disclosure unquoted() {
@@ -248,19 +237,6 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
 
     private static boolean isScalar(JsonNode value) {
         return SCALAR.matcher(value.asText()).matches();
-    }
-
-    /** Other keys of details can contain a name. */
-    private static boolean isLabel(String key) {
-        return GROUP_DETAILS.contains(key)
-                || Set.of(
-                                DaemonRequest.StartPreview.REJECTED,
-                                StopDetails.ABORTED,
-                                StopDetails.MISSING,
-                                StopDetails.LOSS,
-                                ChangeReport.LEFT_BEHIND,
-                                ChangeReport.NOT_CONSISTENT)
-                        .contains(key);
     }
 
     private static JsonNode entries(

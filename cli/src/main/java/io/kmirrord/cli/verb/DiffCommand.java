@@ -12,8 +12,10 @@ import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rejection;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -75,7 +77,7 @@ final class DiffCommand extends MirrorVerb {
     }
 
     private CliException refusal(RecordValue.Outcome outcome) {
-        return switch (outcome.details().getOrDefault("code", "")) {
+        return switch (Objects.toString(Rejection.of(outcome.details()).code(), "")) {
             case "UNREACHABLE" -> CliError.SOURCE_UNREACHABLE.with(mirror, outcome.message());
             case "DENIED" -> CliError.SOURCE_DENIED.with(mirror, outcome.message());
             default -> CliError.REFUSED_BY_DAEMON.with(VERB, mirror, outcome.message(), "");

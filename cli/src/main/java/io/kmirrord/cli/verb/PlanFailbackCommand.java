@@ -4,9 +4,9 @@ package io.kmirrord.cli.verb;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.operation.start.PreviewedStart;
 import io.kmirrord.cli.operation.start.StartRun;
 import io.kmirrord.cli.plan.StartRequestPlan;
-import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.FailbackReport;
 import io.kmirrord.cli.report.Report;
 import io.kmirrord.cli.request.Failback;
@@ -14,8 +14,8 @@ import io.kmirrord.cli.request.LazyState;
 import io.kmirrord.cli.request.Parameter;
 import io.kmirrord.cli.request.Start;
 import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.TopicNames;
-import io.kmirrord.statemachine.view.DaemonRequest;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -68,9 +68,9 @@ final class PlanFailbackCommand extends MirrorRequestVerb<Failback> {
     /** Previews the start only where it is a failback: on the cluster that took over, it would discard the applications' writes. */
     private Report previewStart(StartRun run, StartRequestPlan start) {
         List<String> stopped = run.destination().readToEnd(start::stoppedTopics);
-        ChangeReport report;
+        PreviewedStart preview;
         try {
-            report = run.preview(start);
+            preview = run.preview(start);
         } catch (CliException e) {
             throw stopped.isEmpty()
                     ? e
@@ -78,14 +78,14 @@ final class PlanFailbackCommand extends MirrorRequestVerb<Failback> {
                             "if this cluster took over at the last failover, wait until the former source is up, and"
                                     + " fail back as in docs/runbooks/failback.md; otherwise ");
         }
-        String reported = report.details().get(DaemonRequest.StartPreview.TAKEN_OVER);
-        List<String> takenOver = reported == null ? stopped : StartRun.names(reported);
+        Optional<NameList> reported = preview.response().takenOver();
+        NameList takenOver = reported.orElse(new NameList(stopped, 0));
         return takenOver.isEmpty()
-                ? StartRun.withoutEmptyDetails(report)
+                ? preview.report("start")
                 : FailbackReport.of(
                         mirror,
                         takenOver,
-                        reported != null,
+                        reported.isPresent(),
                         Commands.topics(start.includes().texts()),
                         run.destination()
                                 .read(view -> TopicNames.of(

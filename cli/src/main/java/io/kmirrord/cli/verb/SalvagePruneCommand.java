@@ -15,6 +15,7 @@ import io.kmirrord.cli.report.PruneReport.Result;
 import io.kmirrord.cli.report.PruneReport.Row;
 import io.kmirrord.cli.request.Parameter;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.PruneOutcome;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.util.ArrayList;
@@ -133,7 +134,8 @@ final class SalvagePruneCommand extends MirrorVerb {
                                 + "; the request is pending until "
                                 + Durations.utc(request.expiresMs()));
             }
-            return new Answer(Result.DELETED, outcome.get().details(), "");
+            return new Answer(
+                    Result.DELETED, PruneOutcome.of(outcome.get().details()).problems(), "");
         });
     }
 

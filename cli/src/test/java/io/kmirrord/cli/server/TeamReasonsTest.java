@@ -130,7 +130,7 @@ final class TeamReasonsTest extends ApiFixture {
     void aRejectionWithoutSetsHasItsCause() {
         assertThat(run("owner", FAILOVER, "disabled").text()).contains(RecoveryCause.NOT_ENABLED.text());
         enable();
-        respond(false, QUOTE, Map.of("code", "NO_RECOVERY_POINT", RecoveryCause.DETAIL, "IN_PROGRESS"));
+        respond(false, QUOTE, Map.of("code", "NO_RECOVERY_POINT", "cause", "IN_PROGRESS"));
         assertThat(run("owner", FAILOVER, "key").text())
                 .contains(RecoveryCause.IN_PROGRESS.text())
                 .doesNotContain(HIDDEN);
@@ -266,7 +266,7 @@ final class TeamReasonsTest extends ApiFixture {
         respond(
                 true,
                 "auditors are active",
-                Map.of(DaemonRequest.StartPreview.REJECTED, "ACTIVE_CONSUMERS", "groups with active members", "4711"));
+                Map.of("would be rejected", "ACTIVE_CONSUMERS", "groups with active members", "4711"));
         assertThat(send("owner", preview).text())
                 .contains("ACTIVE_CONSUMERS", "groups with active members")
                 .doesNotContain("auditors", "4711");
@@ -282,10 +282,7 @@ final class TeamReasonsTest extends ApiFixture {
     @Test
     void theFirstCheckSaysWhyTheStartWouldFail() {
         cluster.state.seed(Samples.mirror("merge", "other"));
-        respond(
-                true,
-                "1 topic",
-                Map.of(DaemonRequest.CheckRequest.START_REJECTED, QUOTE, "code", "EXISTS_AT_DESTINATION"));
+        respond(true, "1 topic", Map.of("start rejected", QUOTE, "code", "EXISTS_AT_DESTINATION"));
         assertThat(run("owner", "POST mirrors/merge/check", "key").text())
                 .contains(RefusalCode.EXISTS_AT_DESTINATION.meaning())
                 .doesNotContain(HIDDEN)

@@ -46,7 +46,7 @@ final class MoveFindingsTest {
                                 "level",
                                 1,
                                 FakeCluster.NOW_MS,
-                                Map.of(PromotionCheck.GENERATION, Long.toString(Samples.GENERATION)))));
+                                Map.of("generation", Long.toString(Samples.GENERATION)))));
             }
             return record.key() instanceof RecordKey.MirrorTopic desired ? stopped(desired.topic()) : List.of();
         });

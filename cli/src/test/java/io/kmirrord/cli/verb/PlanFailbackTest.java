@@ -9,12 +9,15 @@ import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.FakeCluster.Run;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.DaemonRequest.StartPreview;
+import io.kmirrord.statemachine.view.PreviewOutcome;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class PlanFailbackTest {
@@ -36,7 +39,7 @@ final class PlanFailbackTest {
 
     @Test
     void theClusterThatTookOverPrintsTheStepsForTheFormerSource() {
-        Run run = planAfterAStop(true, NEEDS_CONSENT, Map.of(StartPreview.TAKEN_OVER, "orders"));
+        Run run = planAfterAStop(true, NEEDS_CONSENT, Map.of("taken over by the destination", "orders"));
         assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
         assertThat(run.out())
                 .contains("this cluster took over orders", "FORMER_SOURCE plan failback REVERSE")
@@ -45,8 +48,21 @@ final class PlanFailbackTest {
 
     @Test
     void theFormerSourcePrintsTheTruncationAlthoughItsMirrorIsStoppedToo() {
-        Run run = planAfterAStop(true, NEEDS_CONSENT, Map.of(StartPreview.TAKEN_OVER, ""));
-        assertThat(run.out()).contains(NEEDS_CONSENT).doesNotContain(StartPreview.TAKEN_OVER, "FORMER_SOURCE");
+        Run run = planAfterAStop(true, NEEDS_CONSENT, Map.of("taken over by the destination", ""));
+        assertThat(run.out()).contains(NEEDS_CONSENT).doesNotContain("taken over by the destination", "FORMER_SOURCE");
+    }
+
+    @Test
+    void aShortenedListOfTopicsKeepsItsCount() {
+        List<String> topics =
+                IntStream.range(1_000, 1_507).mapToObj(at -> "t" + at).toList();
+        Run run = planAfterAStop(
+                true,
+                NEEDS_CONSENT,
+                PreviewOutcome.NONE.withTakenOver(NameList.of(topics)).details());
+        assertThat(run.out())
+                .contains("this cluster took over t1000, ", "t1009 and 497 more")
+                .doesNotContain("and 7 more");
     }
 
     @Test

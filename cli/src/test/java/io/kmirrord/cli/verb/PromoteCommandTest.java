@@ -36,11 +36,7 @@ final class PromoteCommandTest {
     private static final Outcome LEVEL = outcome(
             true,
             "3 partitions have caught up",
-            Map.of(
-                    PromotionCheck.GENERATION,
-                    Long.toString(Samples.GENERATION),
-                    PromotionCheck.NOTES,
-                    "group app lacks its changelog"));
+            Map.of("generation", Long.toString(Samples.GENERATION), "notes", "group app lacks its changelog"));
 
     private final FakeCluster cluster = west();
 
@@ -69,7 +65,7 @@ final class PromoteCommandTest {
 
     @Test
     void topicsAreStoppedBetweenTwoComparisonsWithTheSource() {
-        answer(LEVEL, outcome(true, "", Map.of(PromotionCheck.NOTES, "group g has active members")));
+        answer(LEVEL, outcome(true, "", Map.of("notes", "group g has active members")));
         Run run = cluster.run("promote", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out())
@@ -107,12 +103,7 @@ final class PromoteCommandTest {
 
     @Test
     void whatIsLeftBehindAfterTheStopIsNamedRecordedAndNamedAgain() {
-        answer(
-                LEVEL,
-                outcome(
-                        false,
-                        "",
-                        Map.of("code", "LAG", PromotionCheck.LEFT_BEHIND, "orders-0 is 5 offsets behind\ngroup g")));
+        answer(LEVEL, outcome(false, "", Map.of("code", "LAG", "left", "orders-0 is 5 offsets behind\ngroup g")));
         for (int attempt = 0; attempt < 2; attempt++) {
             Run run = cluster.run("promote", "west");
             assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);

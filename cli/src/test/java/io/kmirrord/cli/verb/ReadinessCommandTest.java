@@ -26,7 +26,6 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.SourceProblem;
 import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statetopic.OrderAdvice;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.testkit.junit.Golden;
 import io.kmirrord.testkit.mirror.StateValues;
@@ -237,7 +236,7 @@ final class ReadinessCommandTest {
         cluster.state.seed(new StateRecord(
                 Samples.desired("west", "orders", Desired.MIRRORING).key(), null));
         problems.put("topic __transaction_state", "missing\ncreate it");
-        problems.put(OrderAdvice.DETAIL, "declare an order");
+        problems.put("order", "declare an order");
         Run run = cluster.run("check", "west");
         assertThat(run.out())
                 .contains("__transaction_state", "no running topic")

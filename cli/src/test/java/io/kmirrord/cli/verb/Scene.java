@@ -294,11 +294,7 @@ final class Scene {
         return found.isEmpty()
                 ? done(
                         "2 partitions have caught up with the source, and group offsets are synced",
-                        Map.of(
-                                DaemonRequest.PromotionCheck.GENERATION,
-                                Long.toString(Samples.GENERATION),
-                                DaemonRequest.SwitchoverCheck.TRANSACTIONAL_IDS,
-                                "none"))
+                        Map.of("generation", Long.toString(Samples.GENERATION), "transactionalIds", "none"))
                 : new Outcome(
                         false,
                         found.stream().limit(20).map(ObstacleLines.Line::text).collect(Collectors.joining("; ")),

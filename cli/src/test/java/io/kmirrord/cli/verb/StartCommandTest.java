@@ -7,25 +7,30 @@ import static io.kmirrord.cli.verb.VerbFixture.west;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.fake.FakeCluster;
+import io.kmirrord.cli.fake.FakeCluster.Run;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.Json;
 import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.testkit.mirror.StateValues;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,6 +67,23 @@ final class StartCommandTest {
         return new StateRecord(
                 new RecordKey.RequestOutcome(request.mirror(), request.requestId()),
                 new RecordValue.Outcome(done, message, 1, FakeCluster.NOW_MS, details));
+    }
+
+    @Test
+    void of501RejectedTopicsOnlyRealOnesAreListed() throws IOException {
+        List<String> topics =
+                IntStream.range(1_000, 1_501).mapToObj(at -> "t" + at).toList();
+        answerWith(
+                "invoices",
+                StateName.MIRRORING,
+                Map.of("refused", NameList.of(topics).stored()));
+        Run run = cluster.run("start", "west", "--topics", "invoices,t.*", "-o", "json");
+        assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.PARTIAL);
+        assertThat(Json.MAPPER.readTree(run.out()).path("partitions").findValuesAsText("topic"))
+                .containsAll(topics.subList(0, 500))
+                .contains("invoices")
+                .hasSize(501);
+        assertThat(run.out()).contains("rejected 501 topics, and named only the first 500");
     }
 
     @Test

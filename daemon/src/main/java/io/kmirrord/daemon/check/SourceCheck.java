@@ -103,7 +103,7 @@ final class SourceCheck {
                 configs(admin, names);
                 groups(admin);
                 acls(admin);
-                if (findings.details().isEmpty()) {
+                if (findings.problems().isEmpty()) {
                     passed.accept(new SourceListing(answer, connection.profile().policy()), admin);
                 }
             }
@@ -161,7 +161,7 @@ final class SourceCheck {
                 findings.add("topic " + literal, refused.get(literal), FailureCode.SOURCE_TOPIC_NOT_ALLOWED.remedy());
             }
         }
-        new OrderAdvice(mirror, settings, seen).setting().ifPresent(text -> findings.advise(OrderAdvice.DETAIL, text));
+        new OrderAdvice(mirror, settings, seen).setting().ifPresent(findings::adviseOrder);
         List<String> missing = includes.unmatchedBy(seen);
         if (!missing.isEmpty()) {
             findings.add(

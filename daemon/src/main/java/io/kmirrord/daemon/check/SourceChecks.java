@@ -8,14 +8,14 @@ import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SettingsException;
+import io.kmirrord.statemachine.view.CheckOutcome;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.BadPatternException;
 import io.kmirrord.statetopic.TopicPatterns;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +33,8 @@ public record SourceChecks(SourceClients sources, Starts starts, String stateTop
 
     /** Tests a start on the destination, once the source has passed. */
     public interface Starts {
-        /** Returns the details of the outcome; blocks. */
-        Map<String, String> check(
+        /** Blocks. */
+        CheckOutcome.Start check(
                 RecordKey.Request key, DaemonRequest.CheckRequest request, SourceListing listing, SourceAdmin admin);
     }
 
@@ -51,17 +51,17 @@ public record SourceChecks(SourceClients sources, Starts starts, String stateTop
 
     private RecordValue.Outcome answer(
             RecordKey.Request key, DaemonRequest.CheckRequest request, @Nullable String clusterId) {
-        Map<String, String> details = new HashMap<>();
+        AtomicReference<CheckOutcome.Start> start = new AtomicReference<>();
         Findings findings = check(key.mirror(), request, clusterId, (listing, admin) -> {
             if (request.start()) {
-                details.putAll(starts.check(key, request, listing, admin));
+                start.set(starts.check(key, request, listing, admin));
             }
         });
-        details.putAll(findings.advice());
-        details.putAll(findings.details());
-        boolean usable = findings.details().isEmpty();
+        CheckOutcome response = findings.response(Optional.ofNullable(start.get()));
+        boolean usable = response.problems().isEmpty();
         LOG.info("mirror {}: its source was checked: {}", key.mirror(), findings.text());
-        return new RecordValue.Outcome(usable, findings.text(), request.nodeId(), nowMs.getAsLong(), details);
+        return new RecordValue.Outcome(
+                usable, findings.text(), request.nodeId(), nowMs.getAsLong(), response.details());
     }
 
     private Findings check(

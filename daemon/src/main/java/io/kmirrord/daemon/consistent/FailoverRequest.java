@@ -16,6 +16,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoverySets;
+import io.kmirrord.statemachine.view.Rejection;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
@@ -88,9 +89,10 @@ final class FailoverRequest {
         if (started) {
             return reject(ConsistentFailover.UNFINISHED, reason);
         }
-        Map<String, String> details =
-                Map.of("code", ConsistentFailover.NO_RECOVERY_POINT, RecoveryCause.DETAIL, cause.name());
-        calls.answer(key, new Outcome(false, Printable.line(reason), -1, 0, details));
+        calls.answer(
+                key,
+                new Outcome(
+                        false, Printable.line(reason), -1, 0, cause.rejection().details()));
         return null;
     }
 
@@ -157,8 +159,8 @@ final class FailoverRequest {
         Map<String, String> details = new HashMap<>(sets.details());
         Decision decision = preview.decision().orElse(null);
         if (decision == null || (!request.preview() && sets.confirmLoss() > request.confirmedOffsets())) {
-            details.put("code", ConsistentFailover.NO_RECOVERY_POINT);
-            calls.answer(key, new Outcome(false, Printable.line(sets.refusal()), -1, 0, details));
+            Rejection rejection = new Rejection(ConsistentFailover.NO_RECOVERY_POINT, details);
+            calls.answer(key, new Outcome(false, Printable.line(sets.refusal()), -1, 0, rejection.details()));
             return Optional.empty();
         }
         if (request.preview()) {
@@ -246,7 +248,7 @@ final class FailoverRequest {
     }
 
     private @Nullable Duration reject(String code, String reason) {
-        calls.answer(key, new Outcome(false, Printable.line(reason), -1, 0, Map.of("code", code)));
+        calls.answer(key, new Outcome(false, Printable.line(reason), -1, 0, new Rejection(code).details()));
         return null;
     }
 }

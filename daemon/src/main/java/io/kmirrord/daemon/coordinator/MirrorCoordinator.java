@@ -18,6 +18,7 @@ import io.kmirrord.daemon.source.SourceListing;
 import io.kmirrord.daemon.sync.groups.GroupSync;
 import io.kmirrord.protocol.Backoff;
 import io.kmirrord.statemachine.assessment.Finding;
+import io.kmirrord.statemachine.view.CheckOutcome;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -134,7 +135,7 @@ public final class MirrorCoordinator implements AutoCloseable {
     }
 
     /** Runs a {@link StartCheck} on the calling thread, whichever daemon coordinates the mirror. Thread-safe; blocks. */
-    public Map<String, String> checkStart(
+    public CheckOutcome.Start checkStart(
             RecordKey.Request key, DaemonRequest.CheckRequest request, SourceListing listing, SourceAdmin admin) {
         return new StartCheck(parts, heartbeats, key, request, listing, admin).run();
     }

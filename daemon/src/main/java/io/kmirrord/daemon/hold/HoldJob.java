@@ -8,14 +8,18 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.DaemonRequest.HoldRequest;
+import io.kmirrord.statemachine.view.HoldOutcome;
 import io.kmirrord.statemachine.view.RecordValue;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -93,22 +97,24 @@ final class HoldJob {
                         .allMatch(id -> hold.equals(seen.holds().get(id)))) {
             return failed("the switchover was aborted, has expired, or was taken over by a later command", nowMs);
         }
-        Map<String, String> details = new HashMap<>();
-        if (request.topicIds().isEmpty()) {
-            seen.holds().values().stream()
-                    .max(Comparator.comparingLong(Hold::attempt))
-                    .ifPresent(latest -> details.put(latest.toText(), ""));
-            seen.holds().entrySet().stream()
-                    .filter(one -> one.getValue().step() != Hold.Step.RELEASED)
-                    .collect(Collectors.groupingBy(
-                            Map.Entry::getValue,
-                            Collectors.mapping(one -> one.getKey().toString(), Collectors.joining(","))))
-                    .forEach((one, ids) -> details.put(one.toText(), ids));
-            details.put(HoldRequest.LISTENERS, String.join(",", seen.clientListeners()));
-        }
+        Map<String, String> details =
+                request.topicIds().isEmpty() ? listing(seen).details() : Map.of();
         String message =
                 hold.step() + " is in force for " + Plural.of(request.topicIds().size(), "topic");
         return new RecordValue.Outcome(true, message, request.nodeId(), nowMs, details);
+    }
+
+    private static HoldOutcome listing(Response.Holds seen) {
+        Map<String, List<UUID>> holds = new HashMap<>();
+        seen.holds().forEach((id, hold) -> {
+            if (hold.step() != Hold.Step.RELEASED) {
+                holds.computeIfAbsent(hold.toText(), text -> new ArrayList<>()).add(id);
+            }
+        });
+        seen.holds().values().stream()
+                .max(Comparator.comparingLong(Hold::attempt))
+                .ifPresent(latest -> holds.putIfAbsent(latest.toText(), List.of()));
+        return new HoldOutcome(holds, List.copyOf(seen.clientListeners()));
     }
 
     private RecordValue.Outcome failed(String why, long nowMs) {

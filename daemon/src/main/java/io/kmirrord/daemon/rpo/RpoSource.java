@@ -149,18 +149,17 @@ public final class RpoSource {
     }
 
     private static Map<String, String> listing(String mirror, Response.RpoLimits seen) {
-        Map<String, String> details = new HashMap<>();
-        details.put(RpoRequest.ATTEMPT, Long.toString(seen.highestAttempt()));
+        List<RpoOutcome.Limited> topics = new ArrayList<>();
         for (Response.LimitedTopic topic : seen.topics()) {
             Limit limit = Limit.stored(topic.limit());
             if (limit.mirror().equals(mirror)) {
                 // Without attempts and principals, the limits of many commands fit into one record.
                 Limit brief = new Limit(
                         0, limit.step(), limit.maxMs(), mirror, limit.destination(), List.of(), limit.terms());
-                details.merge(brief.toText(), topic.topicId() + "=" + topic.name(), (one, two) -> one + "," + two);
+                topics.add(new RpoOutcome.Limited(topic.topicId(), topic.name(), brief.toText()));
             }
         }
-        return details;
+        return new RpoOutcome.Listed(seen.highestAttempt(), topics).details();
     }
 
     private Duration watch() {

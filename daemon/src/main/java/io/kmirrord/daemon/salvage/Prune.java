@@ -3,6 +3,7 @@ package io.kmirrord.daemon.salvage;
 
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.PruneOutcome;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +32,7 @@ final class Prune {
 
     /** Deletes, and returns the record of what came of it. */
     StateRecord serve(RecordKey.Request key, DaemonRequest.SalvagePruneRequest request) {
-        Map<String, String> details = new TreeMap<>();
+        Map<String, String> problems = new TreeMap<>();
         long bytes = 0;
         for (String id : request.salvageIds()) {
             SalvageManifest manifest = present.get(new RecordKey.Salvage(key.mirror(), id));
@@ -42,12 +44,11 @@ final class Prune {
                 }
             } catch (IOException e) {
                 LOG.error("salvage {} of mirror {} could not be deleted", id, key.mirror(), e);
-                details.put(id, "cannot delete " + manifest.value().path() + ": " + e);
+                problems.put(id, "cannot delete " + manifest.value().path() + ": " + e);
             }
         }
-        int failed = details.size();
+        int failed = problems.size();
         int deleted = request.salvageIds().size() - failed;
-        details.put("bytes", Long.toString(bytes));
         return new StateRecord(
                 new RecordKey.RequestOutcome(key.mirror(), key.requestId()),
                 new RecordValue.Outcome(
@@ -56,6 +57,6 @@ final class Prune {
                                 + Plural.of(request.salvageIds().size(), "salvage"),
                         store.owner().nodeId(),
                         store.nowMs(),
-                        details));
+                        new PruneOutcome(OptionalLong.of(bytes), problems).details()));
     }
 }

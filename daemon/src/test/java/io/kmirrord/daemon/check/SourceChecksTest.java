@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -190,8 +191,10 @@ final class SourceChecksTest {
         source.refuseEpochs(Errors.CLUSTER_AUTHORIZATION_FAILED);
         Findings findings = new Findings();
         new BrokerCheck(source, findings).run(List.of(led("orders", Errors.NONE, 0, 1, 2)));
-        assertThat(findings.details()).containsOnlyKeys("READ on orders", "OffsetsForLeaderEpoch on broker 1");
-        assertThat(findings.details().get("OffsetsForLeaderEpoch on broker 1")).contains("grant CLUSTER_ACTION");
+        assertThat(findings.response(Optional.empty()).details())
+                .containsOnlyKeys("READ on orders", "OffsetsForLeaderEpoch on broker 1");
+        assertThat(findings.response(Optional.empty()).details().get("OffsetsForLeaderEpoch on broker 1"))
+                .contains("grant CLUSTER_ACTION");
     }
 
     @ParameterizedTest
@@ -219,6 +222,6 @@ final class SourceChecksTest {
         source.metadata(new ClusterMetadata("source", Map.of(), List.of(led("orders", Errors.NONE, 1, newLeader))));
         Findings findings = new Findings();
         new BrokerCheck(source, findings).run(List.of(led("orders", Errors.NONE, 0, 1)));
-        return findings.details();
+        return findings.response(Optional.empty()).details();
     }
 }

@@ -35,6 +35,13 @@ final class SourceTextTest {
     private static final Set<String> READ_MESSAGES =
             Set.of("LoginProblems.java", "Problems.java", "SaslExchange.java", "Withheld.java");
 
+    private static final Pattern KEY_LOOKUP =
+            Pattern.compile("\\bdetails(\\(\\))?\\s*\\.(get|getOrDefault|containsKey|remove)\\(");
+
+    /** These read the entries that mirrorctl itself writes to the history. */
+    private static final Set<String> READ_HISTORY =
+            Set.of("HistoryReport.java", "Receipt.java", "RepeatedFailovers.java", "UnfinishedSwitchover.java");
+
     private static final Map<Path, String> SOURCES = new TreeMap<>();
 
     @BeforeAll
@@ -82,6 +89,20 @@ final class SourceTextTest {
                         .map(source -> source.getKey().getFileName().toString()))
                 .as("files that search a message; pass a code or a field along with it instead")
                 .containsExactlyInAnyOrderElementsOf(READ_MESSAGES);
+    }
+
+    @Test
+    void onlyTheRecordOfAResponseLooksUpItsKeys() {
+        assertThat(SOURCES.keySet().stream()
+                        .filter(path -> path.toString()
+                                .matches(".*/src/main/java/io/kmirrord/(?!lab/|testkit/|statemachine/(view|codec)/).*"))
+                        .filter(path -> KEY_LOOKUP
+                                .matcher(SOURCES.getOrDefault(path, ""))
+                                .find())
+                        .map(path -> path.getFileName().toString()))
+                .as(
+                        "files that look up a detail; add a component to the response's record in statemachine.view instead")
+                .containsExactlyInAnyOrderElementsOf(READ_HISTORY);
     }
 
     /** Returns paths, so that a failure does not print the text of every file. */

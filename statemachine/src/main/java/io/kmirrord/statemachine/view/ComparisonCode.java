@@ -26,7 +26,7 @@ public enum ComparisonCode {
 
     /** Returns whether an outcome has this code. */
     public boolean isOf(RecordValue.Outcome outcome) {
-        return name().equals(outcome.details().get("code"));
+        return Rejection.of(outcome.details()).is(name());
     }
 
     /** Returns a clause without names, which a mirror's team may read. */

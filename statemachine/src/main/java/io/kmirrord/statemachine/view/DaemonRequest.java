@@ -36,7 +36,7 @@ public sealed interface DaemonRequest extends RecordValue {
     }
 
     /**
-     * Start topics of the mirror, its new patterns included.
+     * Start topics of the mirror, its new patterns included. The response is a {@link StartOutcome}.
      *
      * @param includes topic names and RE2 patterns; empty: those that the mirror has
      * @param excludes the same, stronger than {@code includes}
@@ -99,20 +99,9 @@ public sealed interface DaemonRequest extends RecordValue {
 
     /**
      * Say what a start would do, and change nothing. Not a StartRequest, as earlier releases would start the topics.
+     * The response is a {@link PreviewOutcome}.
      */
-    record StartPreview(StartRequest start, long expiresMs) implements TopicStart {
-        /**
-         * Key of the outcome's details: the topics that the destination took over, and the source has not taken back. Empty if
-         * there are none; absent in the outcome of an earlier release.
-         */
-        public static final String TAKEN_OVER = "taken over by the destination";
-        /** Key of the outcome's details, present if the start needs a confirmation that the request lacks: the code. */
-        public static final String REJECTED = "would be rejected";
-        /** Key of the outcome's details, present if there are any: the topics whose creation could not be validated. */
-        public static final String UNTESTED = "creation not tested";
-        /** Key of the details of a preview, a start and a check, present if new topics get another retention than expected. */
-        public static final String RETENTION = "retention";
-    }
+    record StartPreview(StartRequest start, long expiresMs) implements TopicStart {}
 
     /**
      * Obsolete request from a daemon of release 0.1 to the daemon of the active controller. It is decoded only so
@@ -139,7 +128,7 @@ public sealed interface DaemonRequest extends RecordValue {
     /**
      * Find out whether a promotion leaves anything behind. Before the stop: run discovery, wait until the source is idle and
      * the destination has all of its records, and sync the groups. After the stop: compare again. Not a
-     * {@link PromoteRequest}, which earlier releases grant after weaker checks. The outcome is done if nothing is left behind.
+     * {@link PromoteRequest}, which earlier releases grant after weaker checks. The response is a {@link PromotionOutcome}.
      *
      * @param topics topic names and RE2 patterns; empty: all that the mirror has or matches
      * @param quietMs for how long the source's end offsets must be unchanged before the stop
@@ -151,15 +140,6 @@ public sealed interface DaemonRequest extends RecordValue {
         public static final long BEFORE_STOP = -1;
 
         public static final int DEFAULT_QUIET_SECONDS = 10;
-
-        /** Key among the outcome's details: the highest generation of the topics that were compared. */
-        public static final String GENERATION = "generation";
-
-        /** Key among the outcome's details: what is left behind, a line each. */
-        public static final String LEFT_BEHIND = "left";
-
-        /** Key among the outcome's details: what is reported but does not prevent the promotion, a line each. */
-        public static final String NOTES = "notes";
 
         public PromotionCheck {
             topics = List.copyOf(topics);
@@ -186,8 +166,6 @@ public sealed interface DaemonRequest extends RecordValue {
     record SwitchoverCheck(
             List<String> topics, boolean fenced, boolean confirmConsumers, long stoppedMs, long expiresMs)
             implements CoordinatorRequest {
-        /** Key among the details of an outcome that is done. Absent while neither cluster is writable, and before 0.4.0. */
-        public static final String TRANSACTIONAL_IDS = "transactionalIds";
 
         public SwitchoverCheck {
             topics = List.copyOf(topics);
@@ -200,8 +178,8 @@ public sealed interface DaemonRequest extends RecordValue {
     }
 
     /**
-     * Write the hold of a switchover on its source, and wait until it has taken effect on the node. The details of an outcome
-     * that is done have the holds that are not released and the one with the highest attempt, each with the ids of its topics, and {@link #LISTENERS}.
+     * Write the hold of a switchover on its source, and wait until it has taken effect on the node. Without topics,
+     * the response is a {@link HoldOutcome}.
      *
      * @param topicIds empty: only report
      * @param hold in its stored form
@@ -210,8 +188,6 @@ public sealed interface DaemonRequest extends RecordValue {
      */
     record HoldRequest(int nodeId, List<UUID> topicIds, String hold, List<String> moved, boolean force, long expiresMs)
             implements NodeRequest {
-        /** Key among the outcome's details: the listeners whose clients can be moved. */
-        public static final String LISTENERS = "listeners";
 
         public HoldRequest {
             topicIds = List.copyOf(topicIds);
@@ -221,13 +197,11 @@ public sealed interface DaemonRequest extends RecordValue {
 
     /**
      * Write an RPO limit on its source, and wait until the node applies it. If there are no topics, the details of the outcome
-     * have {@link #ATTEMPT}, and each limit of the mirror with its topics as {@code id=name,...}.
+     * are {@link RpoOutcome.Listed}.
      *
      * @param limit in its stored form; an enforced one without principals keeps the stored principals
      */
     record RpoRequest(int nodeId, List<UUID> topicIds, String limit, long expiresMs) implements NodeRequest {
-        /** Key among the outcome's details: the highest attempt of all limits. */
-        public static final String ATTEMPT = "attempt";
 
         public RpoRequest {
             topicIds = List.copyOf(topicIds);
@@ -265,7 +239,7 @@ public sealed interface DaemonRequest extends RecordValue {
 
     /**
      * Request to discover new topics and partitions, and to sync groups, configs and ACLs, at once. The
-     * outcome's details hold by subject how much is not synced, and by {@code started} and {@code grown} the topics that are.
+     * response is a {@link SyncOutcome}.
      */
     record SyncRequest(long expiresMs) implements CoordinatorRequest {
         @Override
@@ -386,14 +360,12 @@ public sealed interface DaemonRequest extends RecordValue {
 
     /**
      * Try from the host of a node each request that a mirror will make to its source, and change nothing; also for a mirror
-     * that does not exist yet. The outcome is done if all of them succeed; else its details hold, by what was tried, the problem
-     * and what to do about it, a line each.
+     * that does not exist yet. The outcome is done if all of them succeed. Its details are a {@link CheckOutcome}.
      *
      * @param config settings of the mirror
      * @param includes topic names and RE2 patterns to try; empty: none
      * @param excludes the same, stronger
-     * @param start whether the daemon then previews a start. If the source passed, the details have one of the two keys below;
-     *     those of an earlier release have neither
+     * @param start whether the daemon then previews a start
      */
     record CheckRequest(
             int nodeId,
@@ -403,10 +375,6 @@ public sealed interface DaemonRequest extends RecordValue {
             long expiresMs,
             boolean start)
             implements NodeRequest {
-        /** The start would succeed. The value names what could not be tested, and is otherwise empty. */
-        public static final String START_ACCEPTED = "start accepted";
-        /** The start would fail for at least one topic. The value is the reason. */
-        public static final String START_REJECTED = "start rejected";
 
         public CheckRequest {
             config = Map.copyOf(config);
@@ -430,7 +398,7 @@ public sealed interface DaemonRequest extends RecordValue {
 
     /**
      * Delete files of salvages that lie beside a node, also for a mirror that was deleted. The
-     * outcome is done if none of them is left; its details hold {@code bytes}, and by id why one could not be deleted.
+     * outcome is done if none of them is left; its details are a {@link PruneOutcome}.
      */
     record SalvagePruneRequest(int nodeId, List<String> salvageIds, long expiresMs) implements NodeRequest {
         public SalvagePruneRequest {

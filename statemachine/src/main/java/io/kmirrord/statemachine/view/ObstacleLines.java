@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.view;
 
+import io.kmirrord.statemachine.settings.NameList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -21,8 +20,7 @@ public record ObstacleLines(List<Line> lines, int omitted) {
     /** Key among the details: the cause of each line. Releases up to 0.4.0 lack it, so their lines are not grouped. */
     private static final String CAUSES = "obstacle causes";
 
-    /** The last line of a shortened list, in the stored format of every release. */
-    private static final Pattern MORE = Pattern.compile("and ([0-9]{1,9}) more");
+    private static final String LEFT_BEHIND = "left";
 
     /**
      * One obstacle. Neither component has a line break.
@@ -38,34 +36,40 @@ public record ObstacleLines(List<Line> lines, int omitted) {
 
     /** Reads them from an outcome; none unless its code is LAG, because other messages have their own advice. */
     public static ObstacleLines of(RecordValue.Outcome outcome) {
-        List<String> lines = outcome.details()
-                .getOrDefault(DaemonRequest.PromotionCheck.LEFT_BEHIND, "")
-                .lines()
-                .toList();
+        NameList left = NameList.parse(
+                outcome.details().getOrDefault(LEFT_BEHIND, "").lines().toList());
+        List<String> lines = left.names();
         if (lines.isEmpty() || !ComparisonCode.LAG.isOf(outcome)) {
             return NONE;
         }
-        Matcher more = MORE.matcher(lines.get(lines.size() - 1));
-        boolean shortened = more.matches();
-        int count = lines.size() - (shortened ? 1 : 0);
+        int count = lines.size();
         List<String> stored = outcome.details().getOrDefault(CAUSES, "").lines().toList();
         List<String> causes = stored.size() == count ? stored : lines;
         return new ObstacleLines(
                 IntStream.range(0, count)
                         .mapToObj(at -> new Line(causes.get(at), lines.get(at)))
                         .toList(),
-                shortened ? Integer.parseInt(more.group(1)) : 0);
+                left.omitted());
+    }
+
+    /** Returns what a failed comparison left behind, whatever its code; its message if it lists nothing. */
+    public static List<String> leftBehind(RecordValue.Outcome outcome) {
+        return outcome.details()
+                .getOrDefault(LEFT_BEHIND, outcome.message())
+                .lines()
+                .toList();
     }
 
     /** Returns the details of an outcome with this code, as {@link #of} reads them. */
     public Map<String, String> details(ComparisonCode code) {
-        return Map.of(
-                "code",
-                code.name(),
-                DaemonRequest.PromotionCheck.LEFT_BEHIND,
-                String.join("\n", texts()) + (omitted > 0 ? "\nand " + omitted + " more" : ""),
-                CAUSES,
-                lines.stream().map(Line::cause).collect(Collectors.joining("\n")));
+        return new Rejection(
+                        code.name(),
+                        Map.of(
+                                LEFT_BEHIND,
+                                new NameList(texts(), omitted).joined("\n"),
+                                CAUSES,
+                                lines.stream().map(Line::cause).collect(Collectors.joining("\n"))))
+                .details();
     }
 
     public List<String> texts() {

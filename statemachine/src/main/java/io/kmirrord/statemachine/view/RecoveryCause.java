@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.view;
 
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -31,12 +32,22 @@ public enum RecoveryCause {
     OLD_POINT("the recovery point is old, or input that follows it has expired, so its loss must be confirmed");
 
     /** Key among the details of a rejection that has no sets. */
-    public static final String DETAIL = "cause";
+    private static final String DETAIL = "cause";
 
     private final String text;
 
     RecoveryCause(String text) {
         this.text = text;
+    }
+
+    /** Reads the cause of a rejection that has no sets. */
+    public static RecoveryCause in(Rejection rejection) {
+        return of(rejection.facts().getOrDefault(DETAIL, ""));
+    }
+
+    /** Returns the rejection of a consistent failover for this cause. */
+    public Rejection rejection() {
+        return new Rejection(DaemonRequest.ConsistentFailover.NO_RECOVERY_POINT, Map.of(DETAIL, name()));
     }
 
     /** Returns a clause. */

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.view;
 
+import io.kmirrord.statemachine.settings.Names;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,6 +50,47 @@ public sealed interface RpoOutcome {
         @Override
         public Map<String, String> details() {
             return asKeys(closedTopics);
+        }
+    }
+
+    /** A source topic, with the stored form of its limit. */
+    record Limited(UUID id, String name, String limit) {}
+
+    /** The response to a {@link DaemonRequest.RpoRequest} without topics: the mirror's limits, and the highest attempt of all limits. */
+    record Listed(long highestAttempt, List<Limited> topics) implements RpoOutcome {
+        private static final String ATTEMPT = "attempt";
+
+        public Listed {
+            topics = List.copyOf(topics);
+        }
+
+        /**
+         * Skips nothing, because a missing entry would mean that its topic has no limit.
+         *
+         * @throws IllegalArgumentException if the response is malformed or was shortened
+         */
+        public static Listed of(Map<String, String> details) {
+            Map<String, String> limits = new HashMap<>(details);
+            long attempt = Long.parseLong(String.valueOf(limits.remove(ATTEMPT)));
+            List<Limited> topics = new ArrayList<>();
+            limits.forEach((limit, listed) -> {
+                for (String one : listed.split(",", -1)) {
+                    String[] fields = one.split("=", -1);
+                    if (fields.length != 2 || !Names.isTopic(fields[1])) {
+                        throw new IllegalArgumentException("'" + one + "' is not of the form <topic id>=<name>");
+                    }
+                    topics.add(new Limited(UUID.fromString(fields[0]), fields[1], limit));
+                }
+            });
+            return new Listed(attempt, topics);
+        }
+
+        @Override
+        public Map<String, String> details() {
+            Map<String, String> details = new HashMap<>(Map.of(ATTEMPT, Long.toString(highestAttempt)));
+            topics.forEach(
+                    one -> details.merge(one.limit(), one.id() + "=" + one.name(), (some, more) -> some + "," + more));
+            return details;
         }
     }
 

@@ -22,15 +22,14 @@ final class ObstacleLinesTest {
                 ObstacleLines.ranked(List.of(first, second, second, rare), 3).details(ComparisonCode.LAG);
         assertThat(read(details).byCause()).isEqualTo(List.of(List.of(first, second), List.of(rare)));
         assertThat(read(details).omitted()).isOne();
-        assertThat(details.get(DaemonRequest.PromotionCheck.LEFT_BEHIND))
+        assertThat(details.get("left"))
                 .as("for an older mirrorctl")
                 .isEqualTo(String.join("\n", first.text(), rare.text(), second.text(), "and 1 more"));
     }
 
     @Test
     void noLineOfAnOlderCoordinatorIsHidden() {
-        ObstacleLines found =
-                read(Map.of("code", "LAG", DaemonRequest.PromotionCheck.LEFT_BEHIND, "a-0 lags\na-1 lags\nand 7 more"));
+        ObstacleLines found = read(Map.of("code", "LAG", "left", "a-0 lags\na-1 lags\nand 7 more"));
         assertThat(found.texts()).containsExactly("a-0 lags", "a-1 lags");
         assertThat(found.byCause()).hasSize(2);
         assertThat(found.omitted()).isEqualTo(7);

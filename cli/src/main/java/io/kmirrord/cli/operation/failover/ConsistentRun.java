@@ -47,6 +47,7 @@ import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import io.kmirrord.statemachine.view.RecoverySets;
+import io.kmirrord.statemachine.view.Rejection;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.OrderAdvice;
 import java.time.Duration;
@@ -278,13 +279,9 @@ public record ConsistentRun(
         ChangeReport checked = opening.withForgottenTopics(report.withPartitions(results));
         if (!outcome.done() || !results.equals(report.partitions())) {
             return checked.withRemedy(remedy)
-                    .with(
-                            List.of(),
-                            Map.of(
-                                    ChangeReport.NOT_CONSISTENT,
-                                    outcome.done()
-                                            ? "another command has stopped the listed partitions"
-                                            : outcome.message()));
+                    .withShortfalls(Map.of(
+                            ChangeReport.Shortfall.NOT_CONSISTENT,
+                            outcome.done() ? "another command has stopped the listed partitions" : outcome.message()));
         }
         if (checked.phase() == ChangeReport.Phase.OUT_OF_TIME) {
             checked = checked.with(List.of("the failover continues in the background; " + again()), Map.of());
@@ -356,7 +353,7 @@ public record ConsistentRun(
     private CliException noRecoveryPoint(Outcome outcome, String except, Selection selection) {
         RecoverySets sets = sets(outcome);
         RecoveryCause cause = sets.sets().isEmpty()
-                ? RecoveryCause.of(outcome.details().getOrDefault(RecoveryCause.DETAIL, ""))
+                ? RecoveryCause.in(Rejection.of(outcome.details()))
                 : sets.sets().get(0).problem().cause();
         return noRecoveryPoint(cause, outcome.message(), sets, except, selection);
     }
@@ -390,7 +387,7 @@ public record ConsistentRun(
     }
 
     private static boolean has(Outcome outcome, String code) {
-        return code.equals(outcome.details().get("code"));
+        return Rejection.of(outcome.details()).is(code);
     }
 
     private CliException error(CliError error, Object... values) {

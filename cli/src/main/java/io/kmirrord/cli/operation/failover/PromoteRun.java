@@ -20,21 +20,26 @@ import io.kmirrord.cli.plan.PromotePlan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.report.ChangeReport.Shortfall;
 import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.assessment.MoveRule;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.survey.SurveyResult;
+import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statemachine.view.ObstacleLines;
+import io.kmirrord.statemachine.view.PromotionOutcome;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rejection;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -161,13 +166,13 @@ public final class PromoteRun {
                 key,
                 expiresMs,
                 message -> List.of(carried.notDone(message)));
-        String generation = outcome.details().getOrDefault(PromotionCheck.GENERATION, "");
-        if (outcome.done() && generation.matches("[0-9]{1,18}")) {
+        OptionalLong generation = PromotionOutcome.of(outcome.details()).generation();
+        if (outcome.done() && generation.isPresent()) {
             call.note(VERB + " " + call.mirror() + ": " + outcome.message());
             notes.addAll(notes(outcome));
-            return Long.parseLong(generation);
+            return generation.getAsLong();
         }
-        CliException failure = "LAG".equals(outcome.details().get("code"))
+        CliException failure = ComparisonCode.LAG.isOf(outcome)
                 ? CliError.LAGGING.withRemedy(
                         beforeRetry(check)
                                 + ". To accept the loss of unreplicated records instead, run `mirrorctl failover "
@@ -175,7 +180,8 @@ public final class PromoteRun {
                         call.mirror(),
                         check.withUncompared(MoveCheck.obstacles(outcome), ObstacleLines.of(outcome)))
                 : CliError.REFUSED_BY_DAEMON.with(VERB, call.mirror(), outcome.message(), "");
-        throw carried.rejected(destination, failure.withReason(outcome.details().get("code")), outcome.message());
+        throw carried.rejected(
+                destination, failure.withReason(Rejection.of(outcome.details()).code()), outcome.message());
     }
 
     private static String beforeRetry(MoveCheck check) {
@@ -207,15 +213,13 @@ public final class PromoteRun {
         String remedy =
                 "stop the clients that still use the source. If no client has written to the destination yet, run `mirrorctl start "
                         + new MoveTarget(call.mirror(), plan.patterns()).arguments() + "` and promote again";
-        List<String> left = outcome.details()
-                .getOrDefault(PromotionCheck.LEFT_BEHIND, outcome.message())
-                .lines()
-                .toList();
-        return report.with(List.copyOf(notes), Map.of(ChangeReport.LEFT_BEHIND, String.join("; ", left)))
+        List<String> left = ObstacleLines.leftBehind(outcome);
+        return report.with(List.copyOf(notes), Map.of())
+                .withShortfalls(Map.of(Shortfall.LEFT_BEHIND, String.join("; ", left)))
                 .abridging(notes, "note")
                 .folding(
-                        left.size() > LEFT_SHOWN ? List.of(ChangeReport.LEFT_BEHIND) : List.of(),
-                        ChangeReport.LEFT_BEHIND + ": "
+                        left.size() > LEFT_SHOWN ? List.of(Shortfall.LEFT_BEHIND.key()) : List.of(),
+                        Shortfall.LEFT_BEHIND.key() + ": "
                                 + left.stream().limit(LEFT_SHOWN).collect(Collectors.joining("; "))
                                 + "; and more, which --all shows")
                 .withLost("unknown")
@@ -237,7 +241,7 @@ public final class PromoteRun {
     }
 
     private static List<String> notes(RecordValue.Outcome outcome) {
-        return outcome.details().getOrDefault(PromotionCheck.NOTES, "").lines().toList();
+        return PromotionOutcome.of(outcome.details()).notes().lines();
     }
 
     private static RecordValue.Outcome notCompared(String why) {

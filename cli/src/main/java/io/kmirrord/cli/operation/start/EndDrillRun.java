@@ -13,11 +13,12 @@ import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.StartRequestPlan;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.PreviewOutcome;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Removes the test records of a drill and resumes mirroring. For one thread; blocks. */
@@ -67,22 +68,15 @@ public record EndDrillRun(Invocation call, ChangeMode mode, TopicPatterns patter
     }
 
     private ChangeReport preview(Destination destination, EndDrillPlan plan) {
-        ChangeReport report = new ChangeReport(
-                VERB,
-                call.mirror(),
-                ChangeReport.Phase.DRY_RUN,
-                plan.finish(call.stamp()).steps(),
-                List.of(),
-                List.of(),
-                Map.of());
+        List<String> steps = plan.finish(call.stamp()).steps();
         if (plan.stopped().isEmpty()) {
-            return report;
+            return new PreviewedStart(call.mirror(), steps, List.of(), PreviewOutcome.NONE).report(VERB);
         }
         StartRun run = newRun(destination);
-        ChangeReport start = StartRun.withoutEmptyDetails(run.preview(start(run, plan)));
-        Map<String, String> details = new TreeMap<>(start.details());
-        details.remove(DaemonRequest.StartPreview.TAKEN_OVER);
-        return StartRun.withShortTruncations(report.with(start.notes(), details));
+        PreviewedStart start = run.preview(start(run, plan));
+        // A drill stops topics as a failover does, but the applications stay on the source.
+        PreviewOutcome response = start.response().withTakenOver(NameList.EMPTY);
+        return new PreviewedStart(call.mirror(), steps, start.notes(), response).report(VERB);
     }
 
     private ChangeReport end(Destination destination, EndDrillPlan plan) {

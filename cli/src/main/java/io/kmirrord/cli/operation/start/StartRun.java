@@ -17,29 +17,23 @@ import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.PreviewOutcome;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rejection;
+import io.kmirrord.statemachine.view.StartKey;
+import io.kmirrord.statemachine.view.StartOutcome;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Has a mirror's coordinator start topics, or preview their start. For one thread; blocks. */
 public record StartRun(Change carried, Destination destination) {
     /** A request may wait that long for a daemon, even if the command does not. */
     private static final long REQUEST_LIVES_MS = 600_000;
-    /** Key of an outcome's details, which its message repeats. */
-    private static final String GENERATION = "generation";
-
-    /** Prefix of a partition in a key of a preview's details. */
-    private static final String TRUNCATION = "would cut ";
-
-    private static final int TRUNCATIONS_SHOWN = 12;
-    /** Key of an outcome's details: topics that cannot be mirrored, separated by commas. */
-    public static final String REFUSED = "refused";
 
     /** Returns until when a daemon may act on a request that is written now, wall clock. */
     public long expiresMs() {
@@ -88,9 +82,14 @@ public record StartRun(Change carried, Destination destination) {
             RecordValue.Outcome outcome = answer(waiter, decision.request().get(), start.expiresMs());
             granted.run();
             notes.add(outcome.message());
-            details.putAll(outcome.details());
+            StartOutcome response = StartOutcome.of(outcome.details());
+            details.putAll(response.details());
             details.values().removeIf(String::isEmpty);
-            refused = names(details.getOrDefault(REFUSED, ""));
+            refused = response.refused().names();
+            if (response.refused().omitted() > 0) {
+                notes.add("the coordinator rejected " + response.refused().count()
+                        + " topics, and named only the first " + refused.size());
+            }
             goals.addAll(started(decision.generation(), refused));
         }
         Plan plan = new Plan(decision.plan().steps(), decision.plan().records(), goals, notes);
@@ -100,14 +99,14 @@ public record StartRun(Change carried, Destination destination) {
                         waiter,
                         details,
                         refused.stream().map(PartitionResult::refused).toList())
-                .folding(List.of(GENERATION), "");
+                .folding(List.of(StartKey.GENERATION.stored()), "");
     }
 
     /** Returns what the start would do. Only the daemons know what the source has, and what would be truncated. */
-    public ChangeReport preview(StartRequestPlan start) {
+    public PreviewedStart preview(StartRequestPlan start) {
         Plan plan = decide(start).plan();
         List<String> notes = new ArrayList<>();
-        Map<String, String> details = new TreeMap<>();
+        PreviewOutcome response = PreviewOutcome.NONE;
         for (StateRecord record : plan.records()) {
             if (record.key() instanceof RecordKey.Request key
                     && record.value() instanceof DaemonRequest.StartRequest request) {
@@ -116,31 +115,24 @@ public record StartRun(Change carried, Destination destination) {
                 RecordValue.Outcome outcome = requests()
                         .require("preview", carried.waiter(destination), key, start.expiresMs(), message -> List.of());
                 if (!outcome.done()) {
+                    Rejection rejection = Rejection.of(outcome.details());
                     throw CliError.REFUSED_BY_DAEMON
                             .with(
                                     "preview",
                                     carried.mirror(),
                                     "the start would be rejected: " + outcome.message(),
-                                    lines(outcome.details()))
-                            .withReason(outcome.details().get("code"));
+                                    lines(rejection))
+                            .withReason(rejection.code());
                 }
                 notes.add(outcome.message());
-                details.putAll(outcome.details());
+                response = PreviewOutcome.of(outcome.details());
             }
         }
-        return new ChangeReport(
-                "start", carried.mirror(), ChangeReport.Phase.DRY_RUN, plan.steps(), List.of(), notes, details);
+        return new PreviewedStart(carried.mirror(), plan.steps(), notes, response);
     }
 
     private StartRequestPlan.Decision decide(StartRequestPlan start) {
         return destination.readToEnd(view -> start.decide(view, carried.stamp()));
-    }
-
-    public static List<String> names(String list) {
-        return Stream.of(list.split(",", -1))
-                .map(String::trim)
-                .filter(name -> !name.isEmpty())
-                .toList();
     }
 
     private RecordValue.Outcome answer(Waiter waiter, RecordKey.Request request, long expiresMs) {
@@ -149,13 +141,12 @@ public record StartRun(Change carried, Destination destination) {
         RecordValue.Outcome outcome =
                 requests().require(name, waiter, request, expiresMs, message -> List.of(carried.notDone(message)));
         if (!outcome.done()) {
-            String details = lines(outcome.details());
-            CliException refusal =
-                    RefusalCode.LOCAL_RECORDS.is(outcome.details().getOrDefault("code", ""))
-                            ? CliError.LOCAL_RECORDS.with(carried.mirror(), outcome.message(), details)
-                            : CliError.REFUSED_BY_DAEMON.with(name, carried.mirror(), outcome.message(), details);
-            throw carried.rejected(
-                    destination, refusal.withReason(outcome.details().get("code")), outcome.message());
+            Rejection rejection = Rejection.of(outcome.details());
+            String details = lines(rejection);
+            CliException refusal = rejection.is(RefusalCode.LOCAL_RECORDS.name())
+                    ? CliError.LOCAL_RECORDS.with(carried.mirror(), outcome.message(), details)
+                    : CliError.REFUSED_BY_DAEMON.with(name, carried.mirror(), outcome.message(), details);
+            throw carried.rejected(destination, refusal.withReason(rejection.code()), outcome.message());
         }
         return outcome;
     }
@@ -165,11 +156,10 @@ public record StartRun(Change carried, Destination destination) {
                 carried.call(), destination, carried.mirror(), carried.options().timeout());
     }
 
-    private static String lines(Map<String, String> details) {
-        return new TreeMap<>(details)
-                .entrySet().stream()
-                        .map(entry -> System.lineSeparator() + "  " + entry.getKey() + ": " + entry.getValue())
-                        .collect(Collectors.joining());
+    private static String lines(Rejection rejection) {
+        return rejection.details().entrySet().stream()
+                .map(entry -> System.lineSeparator() + "  " + entry.getKey() + ": " + entry.getValue())
+                .collect(Collectors.joining());
     }
 
     /** Returns the goals of the topics that the daemon started. */
@@ -178,28 +168,5 @@ public record StartRun(Change carried, Destination destination) {
                 .filter(desired -> desired.generation() == generation && !refused.contains(desired.topic()))
                 .map(desired -> Goal.standing(desired.topic(), generation, desired.state()))
                 .toList());
-    }
-
-    public static ChangeReport withoutEmptyDetails(ChangeReport report) {
-        Map<String, String> details = new TreeMap<>(report.details());
-        details.values().removeIf(String::isEmpty);
-        return withShortTruncations(new ChangeReport(
-                report.verb(),
-                report.mirror(),
-                report.phase(),
-                report.steps(),
-                report.partitions(),
-                report.notes(),
-                details));
-    }
-
-    /** Leaves many truncated partitions of a preview to {@code --all}. The coordinator's message states their total. */
-    static ChangeReport withShortTruncations(ChangeReport preview) {
-        List<String> keys = preview.details().keySet().stream()
-                .filter(key -> key.startsWith(TRUNCATION))
-                .toList();
-        return keys.size() <= TRUNCATIONS_SHOWN
-                ? preview
-                : preview.folding(keys, "--all lists the records to truncate by partition");
     }
 }

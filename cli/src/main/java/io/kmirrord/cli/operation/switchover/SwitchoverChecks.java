@@ -10,6 +10,7 @@ import io.kmirrord.cli.operation.failback.PairedCluster;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.ObstacleLines;
+import io.kmirrord.statemachine.view.PromotionOutcome;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.time.Duration;
 import java.util.List;
@@ -58,6 +59,7 @@ record SwitchoverChecks(Invocation call, PairedCluster destination, boolean conf
 
     /** The texts end up in the report of the other cluster, so their commands must name this one. */
     private Result result(RecordValue.Outcome outcome, long stoppedMs) {
+        PromotionOutcome response = PromotionOutcome.of(outcome.details());
         return new Result(
                 outcome.done()
                         ? Optional.empty()
@@ -65,12 +67,10 @@ record SwitchoverChecks(Invocation call, PairedCluster destination, boolean conf
                                 stoppedMs == DaemonRequest.PromotionCheck.BEFORE_STOP
                                         ? MoveCheck.obstacles(outcome)
                                         : Commands.on(destination.name(), outcome.message())),
-                outcome.details()
-                        .getOrDefault(DaemonRequest.PromotionCheck.NOTES, "")
-                        .lines()
+                response.notes().lines().stream()
                         .map(note -> Commands.on(destination.name(), note))
                         .toList(),
-                Optional.ofNullable(outcome.details().get(DaemonRequest.SwitchoverCheck.TRANSACTIONAL_IDS)),
+                response.transactionalIds(),
                 ObstacleLines.of(outcome));
     }
 }

@@ -84,6 +84,7 @@ public final class SwitchoverRun {
 
     private final Map<String, String> details = new TreeMap<>(Map.of(
             TO_RESTART, "unknown (the switchover is already committed, or the coordinator is older than 0.4.0)"));
+    private Map<ChangeReport.Shortfall, String> shortfalls = Map.of();
     private List<MoveFinding> findings = List.of();
     private @Nullable Figure loss;
 
@@ -238,7 +239,7 @@ public final class SwitchoverRun {
         }
         compare(plan, stamp);
         ChangeReport reversed = summarized(reverse(plan, clients));
-        if (details.containsKey(ChangeReport.LEFT_BEHIND)) {
+        if (!shortfalls.isEmpty()) {
             reversed = reversed.withRemedy("resolve what is listed, then " + AGAIN);
         }
         reversed = loss == null ? reversed.withLost("unknown") : reversed.withLoss(loss, List.of());
@@ -427,11 +428,12 @@ public final class SwitchoverRun {
         if (!plan.direction().started().isEmpty()) {
             // Mirroring a topic back replaces its producer state on the old source.
             String gap = "unknown for topics that are already mirrored back";
-            details.put(TO_RESTART, plan.direction().topics().isEmpty() ? gap : details.get(TO_RESTART) + "; " + gap);
+            details.merge(
+                    TO_RESTART, gap, (ids, more) -> plan.direction().topics().isEmpty() ? more : ids + "; " + more);
         }
         if (result.problem().isPresent()) {
-            details.put(ChangeReport.LEFT_BEHIND, result.problem().get());
-
+            shortfalls =
+                    Map.of(ChangeReport.Shortfall.LEFT_BEHIND, result.problem().get());
         } else if (plan.direction().started().isEmpty() && findings.stream().noneMatch(MoveFinding::lacksRecords)) {
             // A topic that is already mirrored back can no longer be compared, and equal end offsets do not show
             // removed records.
@@ -452,7 +454,6 @@ public final class SwitchoverRun {
         details.putAll(older.details());
         notes.addAll(older.notes());
         notes.addAll(reverse.notes());
-
         notes.add(
                 clients.isEmpty()
                         ? "running clients stay on " + pair.peer().name()
@@ -468,6 +469,7 @@ public final class SwitchoverRun {
                         started.partitions(),
                         List.copyOf(notes),
                         details)
+                .withShortfalls(shortfalls)
                 .withFindings(findings);
         ChangeReport reversed = incomplete(() -> pair.peer()
                 .change(source -> new Reversal(call.notingOn(pair.peer().name()), VERB, change, source, reverse)

@@ -7,6 +7,7 @@ import io.kmirrord.statemachine.diff.DiffAnswer;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
+import io.kmirrord.statemachine.view.Rejection;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
@@ -48,6 +49,6 @@ final class DiffOutcome {
     }
 
     static Outcome refused(String code, String text) {
-        return new Outcome(false, text, -1, 0, Map.of("code", code));
+        return new Outcome(false, text, -1, 0, new Rejection(code).details());
     }
 }

@@ -6,12 +6,14 @@ import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.ComparisonCode;
-import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statemachine.view.ObstacleLines;
+import io.kmirrord.statemachine.view.PromotionOutcome;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
@@ -31,14 +33,8 @@ final class PromotionReport {
                         + " caught up with the source, and group offsets are synced",
                 -1,
                 0,
-                Map.of(
-                        PromotionCheck.GENERATION,
-                        Long.toString(generation),
-                        PromotionCheck.NOTES,
-                        joined(notes, IN_DETAILS, "\n"),
-                        // The name under which an earlier mirrorctl looks for the notes.
-                        "skipped",
-                        joined(notes, IN_MESSAGE, "; ")));
+                new PromotionOutcome(OptionalLong.of(generation), lines(notes, IN_DETAILS), Optional.empty())
+                        .details());
     }
 
     /**
@@ -84,8 +80,11 @@ final class PromotionReport {
     }
 
     private static String joined(List<String> texts, int most, String separator) {
-        return NameList.first(texts.stream().map(PromotionReport::line).toList(), most)
-                .joined(separator);
+        return lines(texts, most).joined(separator);
+    }
+
+    private static NameList lines(List<String> texts, int most) {
+        return NameList.first(texts.stream().map(PromotionReport::line).toList(), most);
     }
 
     private static String line(String text) {

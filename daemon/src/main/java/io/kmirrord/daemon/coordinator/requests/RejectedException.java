@@ -3,7 +3,9 @@ package io.kmirrord.daemon.coordinator.requests;
 
 import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rejection;
 import java.time.Duration;
+import java.util.Objects;
 import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +26,8 @@ final class RejectedException extends RuntimeException {
             return new RejectedException(ComparisonCode.UNREACHABLE.name(), String.valueOf(problem.getMessage()));
         }
         RecordValue.Outcome outcome = DiffOutcome.noSource(problem, waited);
-        return new RejectedException(outcome.details().getOrDefault("code", ""), outcome.message());
+        return new RejectedException(
+                Objects.toString(Rejection.of(outcome.details()).code(), ""), outcome.message());
     }
 
     String code() {

@@ -8,6 +8,7 @@ import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statemachine.view.DaemonRequest.SwitchoverCheck;
+import io.kmirrord.statemachine.view.PromotionOutcome;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,11 +80,10 @@ public final class Switchover extends RepeatedCheck.Check {
         }
         Outcome done = records.done(ends.keySet(), notes);
         if (found.isEmpty() && !producersWait()) {
-            Map<String, String> details = new HashMap<>(done.details());
-            details.put(
-                    SwitchoverCheck.TRANSACTIONAL_IDS,
-                    TransactionalIds.describe(calls.source()::admin, ends.keySet(), listingLimit()));
-            done = new Outcome(done.done(), done.message(), done.nodeId(), done.atMs(), details);
+            PromotionOutcome response = PromotionOutcome.of(done.details())
+                    .withTransactionalIds(
+                            TransactionalIds.describe(calls.source()::admin, ends.keySet(), listingLimit()));
+            done = new Outcome(done.done(), done.message(), done.nodeId(), done.atMs(), response.details());
         }
         return new RepeatedCheck.Compared(found, done);
     }

@@ -10,6 +10,7 @@ import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.SyncOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,11 @@ import java.util.function.Supplier;
 public final class SyncNowJob {
     private final MirrorCalls calls;
     private final RecordKey.Request key;
-    private final Map<String, String> details = new ConcurrentSkipListMap<>();
+    private final Map<String, Integer> notSynced = new ConcurrentSkipListMap<>();
     private final Queue<String> problems = new ConcurrentLinkedQueue<>();
+    private volatile NameList started = NameList.EMPTY;
+    private volatile NameList grown = NameList.EMPTY;
+    private volatile NameList stopped = NameList.EMPTY;
 
     public SyncNowJob(MirrorCalls calls, RecordKey.Request key) {
         this.calls = calls;
@@ -36,10 +40,10 @@ public final class SyncNowJob {
     public void discover(DiscoveryJob discovery) {
         try {
             DiscoveryJob.Found found = discovery.discover();
-            put("started", found.started());
-            put("grown", found.grown());
-            put("stopped", found.stopped());
-            details.put(SyncReports.TOPICS, Integer.toString(found.skipped().size()));
+            started = NameList.of(found.started());
+            grown = NameList.of(found.grown());
+            stopped = NameList.of(found.stopped());
+            notSynced.put(SyncReports.TOPICS, found.skipped().size());
             found.failures().forEach(failure -> problems.add(SyncReports.TOPICS + ": " + failure.text()));
         } catch (NoAnswerException e) {
             problems.add(SyncReports.TOPICS + ": " + e.getMessage());
@@ -54,23 +58,18 @@ public final class SyncNowJob {
         String message = problems.isEmpty()
                 ? "everything was checked"
                 : "not synced: " + String.join("; ", problems.stream().sorted().toList());
-        calls.answer(key, new RecordValue.Outcome(problems.isEmpty(), message, -1, 0, details));
+        SyncOutcome response = new SyncOutcome(started, grown, stopped, notSynced);
+        calls.answer(key, new RecordValue.Outcome(problems.isEmpty(), message, -1, 0, response.details()));
     }
 
     /** Returns whether the round was made. */
     private boolean round(String subject, Rounds sync) {
         try {
-            details.put(subject, Integer.toString(sync.now().size()));
+            notSynced.put(subject, sync.now().size());
             return true;
         } catch (NoAnswerException e) {
             problems.add(subject + ": " + e.getMessage());
             return false;
-        }
-    }
-
-    private void put(String name, List<String> topics) {
-        if (!topics.isEmpty()) {
-            details.put(name, NameList.of(topics).stored());
         }
     }
 }

@@ -9,10 +9,10 @@ import io.kmirrord.statemachine.settings.Plural;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -121,15 +121,18 @@ record LocalRecords(
         return bounds;
     }
 
-    /** Returns it for operators, by partition. */
-    Map<String, String> details() {
-        Map<String, String> details = new LinkedHashMap<>();
-        tails.stream().limit(MOST_SHOWN).forEach(tail -> details.put("would cut " + tail.partition(), tail.text()));
-        if (tails.size() > MOST_SHOWN) {
-            details.put(
-                    "would cut more", Plural.of(tails.size() - MOST_SHOWN, "partition") + ", with fewer records each");
-        }
-        return details;
+    /** Describes the longest tails, by partition. */
+    Map<String, String> listed() {
+        return tails.stream()
+                .limit(MOST_SHOWN)
+                .collect(Collectors.toMap(tail -> tail.partition().toString(), Tail::text));
+    }
+
+    /** Describes the tails that are not {@link #listed}; empty if there are none. */
+    String unlisted() {
+        return tails.size() > MOST_SHOWN
+                ? Plural.of(tails.size() - MOST_SHOWN, "partition") + ", with fewer records each"
+                : "";
     }
 
     /** Returns what the start would truncate, without advice. */

@@ -14,7 +14,6 @@ import io.kmirrord.daemon.sync.configs.RetentionConfigs;
 import io.kmirrord.daemon.sync.configs.TimestampConfigs;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.statemachine.settings.ConfigSettings;
-import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.util.HashMap;
@@ -88,11 +87,6 @@ record SourceConfigs(
                                     + "; retry, or set replication.factor on the mirror"));
             return new SourceConfigs(Map.of(), all, "", Map.of());
         }
-    }
-
-    /** Returns the details of an outcome. */
-    Map<String, String> details() {
-        return retention.isEmpty() ? Map.of() : Map.of(DaemonRequest.StartPreview.RETENTION, retention);
     }
 
     /**

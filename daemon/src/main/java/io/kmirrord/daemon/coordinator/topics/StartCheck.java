@@ -22,16 +22,19 @@ import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.view.CheckOutcome;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.Hop;
+import io.kmirrord.statemachine.view.PreviewOutcome;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rejection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -67,59 +70,51 @@ public final class StartCheck {
         this.request = request;
     }
 
-    /** Returns the details of the check's outcome, as {@link DaemonRequest.CheckRequest} lists them. */
-    public Map<String, String> run() {
+    /** Returns whether the start would succeed. */
+    public CheckOutcome.Start run() {
         try {
-            return details(preview());
+            return result(preview());
         } catch (NoAnswerException e) {
             return rejected(
                     RefusalCode.DESTINATION_UNREADABLE.name(), "the destination checks failed: " + e.getMessage());
         }
     }
 
-    private Map<String, String> details(RecordValue.Outcome preview) {
-        String code = preview.details().getOrDefault("code", RefusalCode.NOT_CREATED.name());
-        String refused = preview.details().get("refused");
+    private CheckOutcome.Start result(RecordValue.Outcome preview) {
+        String code =
+                Objects.requireNonNullElse(Rejection.of(preview.details()).code(), RefusalCode.NOT_CREATED.name());
         if (!preview.done()) {
             return rejected(code, "the start would be rejected: " + preview.message());
         }
-        if (refused != null) {
-            return rejected(code, "the start would leave out " + refused + ": " + preview.message());
+        PreviewOutcome response = PreviewOutcome.of(preview.details());
+        if (!response.refused().isEmpty()) {
+            return rejected(
+                    code, "the start would leave out " + response.refused().stored() + ": " + preview.message());
         }
-        String untested = preview.details().get(DaemonRequest.StartPreview.UNTESTED);
-        Map<String, String> details = new HashMap<>(retention(preview));
-        details.put(
-                DaemonRequest.CheckRequest.START_ACCEPTED,
-                untested == null
-                        ? ""
-                        : "the creation of " + untested
-                                + " was not tested, because a node runs the storage bridge of an earlier release");
-        return details;
+        String untested = response.untested().isEmpty()
+                ? ""
+                : "the creation of " + response.untested().stored()
+                        + " was not tested, because a node runs the storage bridge of an earlier release";
+        return new CheckOutcome.Accepted(
+                untested, response.retention().isEmpty() ? sampledRetention() : response.retention());
     }
 
     /** A mirror without patterns starts no topic yet, so some of the source's topics show its defaults. */
-    private Map<String, String> retention(RecordValue.Outcome preview) {
-        String text = preview.details().get(DaemonRequest.StartPreview.RETENTION);
-        if (text != null) {
-            return Map.of(DaemonRequest.StartPreview.RETENTION, text);
-        }
+    private String sampledRetention() {
         Optional<MirrorSettings> settings = MirrorSettings.usable(request.config());
         if (!request.includes().isEmpty() || settings.isEmpty()) {
-            return Map.of();
+            return "";
         }
         List<SourceTopic> sample = SourceTopics.of(calls.source().allTopics()).topics().values().stream()
                 .sorted(Comparator.comparing(SourceTopic::name))
                 .limit(SAMPLE)
                 .toList();
-        return SourceConfigs.read(calls, settings.get().configs(), sample).details();
+        return SourceConfigs.read(calls, settings.get().configs(), sample).retention();
     }
 
-    private Map<String, String> rejected(String code, String why) {
-        return Map.of(
-                "code",
-                code,
-                DaemonRequest.CheckRequest.START_REJECTED,
-                DaemonsPrincipal.named(why, calls.state().writer()));
+    private CheckOutcome.Start rejected(String code, String why) {
+        return new CheckOutcome.Rejected(
+                code, DaemonsPrincipal.named(why, calls.state().writer()));
     }
 
     private RecordValue.Outcome preview() {

@@ -9,10 +9,9 @@ import io.kmirrord.daemon.sync.groups.TruncatedReaders;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.DaemonRequest.StartRequest;
+import io.kmirrord.statemachine.view.StartEffects;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -34,27 +33,19 @@ record StartConsent(LocalRecords local, TruncationForecast forecast, TruncatedRe
         }
     }
 
-    /** Returns the details of an outcome that name the affected groups. */
-    Map<String, String> groupDetails() {
+    StartEffects effects() {
         Set<String> active = groups.activeGroups();
         Set<String> idle = groups.readers().stream()
                 .map(TruncatedReaders.Reader::group)
                 .filter(group -> !active.contains(group))
                 .collect(Collectors.toSet());
-        Map<String, String> details = new HashMap<>();
-        details.put("groups with active members", NameList.of(active).stored());
-        details.put("groups past the truncation offset", NameList.of(idle).stored());
-        details.put("groups not checked", NameList.of(groups.unknown()).stored());
-        details.values().removeIf(String::isEmpty);
-        return details;
-    }
-
-    /** Returns the details of a preview or rejection: the records by partition, and the groups. */
-    Map<String, String> details() {
-        Map<String, String> details = groupDetails();
-        details.putAll(local.details());
-        details.putAll(forecast.details());
-        return details;
+        return new StartEffects(
+                NameList.of(active),
+                NameList.of(idle),
+                NameList.of(groups.unknown()),
+                local.listed(),
+                local.unlisted(),
+                forecast.details());
     }
 
     /** Returns the rejection that names every confirmation that the request lacks; null if it lacks none. */

@@ -24,8 +24,10 @@ import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.PreviewOutcome;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rejection;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.time.Duration;
@@ -36,6 +38,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -139,9 +142,8 @@ public final class StartJob {
                     UNCONFIRMED.contains(e.refusal().code())
                             ? "it would truncate partitions that clients use on the destination"
                             : e.getMessage());
-            Map<String, String> details = new HashMap<>(e.details());
-            details.put("code", e.refusal().code().name());
-            return outcome(false, e.refusal().text(), details);
+            Rejection rejection = new Rejection(e.refusal().code().name(), e.details());
+            return outcome(false, e.refusal().text(), rejection.details());
         }
     }
 
@@ -198,7 +200,7 @@ public final class StartJob {
             return preview(start, plan, loss, consent, replaced);
         }
         if (loss != null) {
-            throw new RefusedException(loss, consent.details());
+            throw new RefusedException(loss, consent.effects().details());
         }
         if (nodes != null) {
             // The last check, as it is the only one that leaves something behind.
@@ -317,23 +319,18 @@ public final class StartJob {
         failed.putAll(validation.failed());
         StartReport report = report(start, plan, failed);
         report.drops(new TopicReplacement(calls).droppedConfigs(creations, replaced));
-        Map<String, String> details = new HashMap<>(consent.details());
-        if (!validation.untested().isEmpty()) {
-            details.put(
-                    DaemonRequest.StartPreview.UNTESTED,
-                    NameList.of(validation.untested()).stored());
-        }
         Set<String> takenOver = new HashSet<>(local.takenOver());
         takenOver.addAll(plan.moved());
-        details.put(
-                DaemonRequest.StartPreview.TAKEN_OVER, NameList.of(takenOver).stored());
-        details.putAll(report.refusedDetails());
-        details.putAll(configs.details());
-        if (loss != null) {
-            details.put(DaemonRequest.StartPreview.REJECTED, loss.code().name());
-            return outcome(true, "the start would be rejected: " + loss.text(), details);
-        }
-        return outcome(true, report.preview() + "; " + local.text(), details);
+        PreviewOutcome response = new PreviewOutcome(
+                report.refused(),
+                NameList.of(validation.untested()),
+                Optional.of(NameList.of(takenOver)),
+                loss == null ? "" : loss.code().name(),
+                configs.retention(),
+                consent.effects());
+        String message =
+                loss == null ? report.preview() + "; " + local.text() : "the start would be rejected: " + loss.text();
+        return outcome(true, message, response.details());
     }
 
     /** @throws RefusedException if no topic can start */
@@ -378,10 +375,10 @@ public final class StartJob {
         if (!result.lost().isEmpty()) {
             discovery.run();
         }
-        Map<String, String> details = new HashMap<>(report.details());
-        details.putAll(consent.groupDetails());
-        details.putAll(configs.details());
-        return outcome(report.done(), report.message(), details);
+        return outcome(
+                report.done(),
+                report.message(),
+                report.details(configs.retention(), consent.effects().onlyGroups()));
     }
 
     private void raiseRetention(Start start, StartPlan plan) {

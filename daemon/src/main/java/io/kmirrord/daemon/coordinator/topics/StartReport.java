@@ -6,9 +6,12 @@ import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.DaemonRequest;
-import java.util.LinkedHashMap;
+import io.kmirrord.statemachine.view.Rejection;
+import io.kmirrord.statemachine.view.StartEffects;
+import io.kmirrord.statemachine.view.StartOutcome;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -129,26 +132,23 @@ final class StartReport {
                         + refused.values().stream().limit(NameList.MOST).collect(Collectors.joining(". "));
     }
 
-    /** Returns the part of {@link #details} that a dry run has too; empty if every topic can start. */
-    Map<String, String> refusedDetails() {
-        return refused.isEmpty()
-                ? Map.of()
-                : Map.of("refused", NameList.of(refused.keySet()).stored());
+    NameList refused() {
+        return NameList.of(refused.keySet());
     }
 
-    Map<String, String> details() {
-        Map<String, String> details = new LinkedHashMap<>();
-        details.put("generation", Long.toString(generation));
-        details.put("topics", NameList.of(started).stored());
-        details.put("skipped", NameList.of(skipped).stored());
-        details.put("created", NameList.of(created).stored());
-        details.put("refused", NameList.of(refused.keySet()).stored());
-        if (!moved.isEmpty()) {
-            details.put("left stopped", NameList.of(moved).stored());
-        }
-        if (!done()) {
-            details.put("code", RefusalCode.NOT_CREATED.name());
-        }
-        return details;
+    /** Returns the details of the outcome. */
+    Map<String, String> details(String retention, StartEffects effects) {
+        StartOutcome response = new StartOutcome(
+                OptionalLong.of(generation),
+                NameList.of(started),
+                NameList.of(skipped),
+                NameList.of(created),
+                refused(),
+                NameList.of(moved),
+                retention,
+                effects);
+        return done()
+                ? response.details()
+                : new Rejection(RefusalCode.NOT_CREATED.name(), response.details()).details();
     }
 }

@@ -95,7 +95,7 @@ final class PromotionTest {
     private static String left(RecordValue.Outcome outcome) {
         assertThat(outcome.done()).isFalse();
         assertThat(outcome.details()).containsEntry("code", "LAG");
-        return outcome.details().getOrDefault(PromotionCheck.LEFT_BEHIND, "");
+        return outcome.details().getOrDefault("left", "");
     }
 
     /** The source keeps everything by its default, and the destination has deleted offsets 0 to 59 of a partition. */
@@ -133,7 +133,7 @@ final class PromotionTest {
                 "m", "source", Map.of("topic.properties.exclude", "retention.ms,retention.bytes"), List.of("a", "b.*"));
         RecordValue.Outcome outcome = promote();
         assertThat(outcome.done()).isTrue();
-        assertThat(outcome.details().get(PromotionCheck.NOTES)).contains("topic a ", " 60 ");
+        assertThat(outcome.details().get("notes")).contains("topic a ", " 60 ");
     }
 
     private void stop() {
@@ -158,8 +158,8 @@ final class PromotionTest {
         RecordValue.Outcome outcome = promote();
         assertThat(outcome.done()).as(outcome.message()).isTrue();
         assertThat(outcome.message()).startsWith("2 partitions have caught up with");
-        assertThat(outcome.details()).containsEntry(PromotionCheck.GENERATION, "7");
-        assertThat(outcome.details().get(PromotionCheck.NOTES))
+        assertThat(outcome.details()).containsEntry("generation", "7");
+        assertThat(outcome.details().get("notes"))
                 .startsWith("group moved has active members")
                 .endsWith("may read records again");
         assertThat(site.groups.committed("g", A0)).isEqualTo(new CommittedOffset(80, 3, ""));
@@ -170,7 +170,7 @@ final class PromotionTest {
         source.fake().commit("moved", A0, new CommittedOffset(80, 3, ""));
         site.groups.commit("moved", A0, new CommittedOffset(90, 3, ""));
         site.groups.kind("moved", GroupList.Kind.ACTIVE);
-        assertThat(promote().details().get(PromotionCheck.NOTES)).endsWith("which commit their own offsets");
+        assertThat(promote().details().get("notes")).endsWith("which commit their own offsets");
     }
 
     private RecordValue.Outcome switchover(boolean fenced, long stoppedMs) {
@@ -189,11 +189,11 @@ final class PromotionTest {
 
     @Test
     void transactionalIdsAreNotListedWhileProducersWaitAndNeverBlockASwitchover() {
-        String key = DaemonRequest.SwitchoverCheck.TRANSACTIONAL_IDS;
+        String key = "transactionalIds";
         source.transactional(A0, 1, "orders");
         assertThat(switchover(false, PromotionCheck.BEFORE_STOP).details()).containsEntry(key, "orders");
         assertThat(switchover(true, PromotionCheck.BEFORE_STOP).details())
-                .containsKey(PromotionCheck.NOTES)
+                .containsKey("notes")
                 .doesNotContainKey(key);
 
         source.transactionResponses(new CompletableFuture<>());
@@ -252,7 +252,7 @@ final class PromotionTest {
         source.fake().commit("g", A0, new CommittedOffset(80, 3, ""));
         RecordValue.Outcome outcome = switchover(true, STOPPED_MS);
         assertThat(outcome.done()).as(outcome.message()).isTrue();
-        assertThat(outcome.details().get(PromotionCheck.NOTES)).contains("group g", "may read records again");
+        assertThat(outcome.details().get("notes")).contains("group g", "may read records again");
     }
 
     @Test

@@ -101,8 +101,8 @@ final class LocalRecordsTest {
         assertThat(shown.message()).isEqualTo("the start would be rejected: " + refused.message());
         assertThat(shown.details())
                 .containsKey("would cut a-0")
-                .containsEntry(DaemonRequest.StartPreview.REJECTED, "LOCAL_RECORDS")
-                .containsEntry(DaemonRequest.StartPreview.TAKEN_OVER, "");
+                .containsEntry("would be rejected", "LOCAL_RECORDS")
+                .containsEntry("taken over by the destination", "");
         site.destination.write("a", 0, 1_201);
         assertThat(ask("s3", start(200)).done())
                 .as("one more was written since")
@@ -151,7 +151,7 @@ final class LocalRecordsTest {
         site.destination.write("a", 0, 30);
         RecordValue.Outcome shown = preview("s1", 30);
         assertThat(shown.message()).startsWith("would start a; 30 records in 1 partition");
-        assertThat(shown.details()).doesNotContainKey(DaemonRequest.StartPreview.REJECTED);
+        assertThat(shown.details()).doesNotContainKey("would be rejected");
     }
 
     @Test
@@ -215,7 +215,7 @@ final class LocalRecordsTest {
         site.destination.write("a", 0, 101);
         assertThat(preview("s1", 0).details())
                 .as("before the first write")
-                .containsEntry(DaemonRequest.StartPreview.TAKEN_OVER, "a");
+                .containsEntry("taken over by the destination", "a");
         site.destination.write("a", 0, 131);
         assertThat(ask("s2", start(0)).message())
                 .contains("do not start this mirror; run `mirrorctl plan failback m`")
@@ -228,7 +228,7 @@ final class LocalRecordsTest {
         site.source.position(new SourcePosition.Known(E, 120, 0));
         site.destination.write("a", 0, 131);
         RecordValue.Outcome shown = preview("s1", 0);
-        assertThat(shown.details()).containsEntry(DaemonRequest.StartPreview.TAKEN_OVER, "");
+        assertThat(shown.details()).containsEntry("taken over by the destination", "");
         assertThat(shown.message()).endsWith("--confirm-loss 11").doesNotContain("drill");
     }
 
@@ -247,7 +247,7 @@ final class LocalRecordsTest {
                 .containsEntry("code", "ACTIVE_CONSUMERS")
                 .containsEntry("groups with active members", "running");
         assertThat(refused.message()).endsWith("Only after a drill, stop those consumers or pass --confirm-consumers");
-        assertThat(preview("s2", 0).details()).containsEntry(DaemonRequest.StartPreview.REJECTED, "ACTIVE_CONSUMERS");
+        assertThat(preview("s2", 0).details()).containsEntry("would be rejected", "ACTIVE_CONSUMERS");
         assertThat(isStarted()).isFalse();
         assertThat(ask("s3", start(0, true)).done()).isTrue();
     }

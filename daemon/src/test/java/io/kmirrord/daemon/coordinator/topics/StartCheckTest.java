@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import static io.kmirrord.statemachine.view.DaemonRequest.CheckRequest.START_ACCEPTED;
-import static io.kmirrord.statemachine.view.DaemonRequest.CheckRequest.START_REJECTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.wire.BridgeException;
@@ -24,6 +22,9 @@ import org.junit.jupiter.api.Test;
 
 /** Checks of a mirror that does not exist yet. CheckIT covers the controller's rejections. */
 final class StartCheckTest {
+    private static final String START_ACCEPTED = "start accepted";
+    private static final String START_REJECTED = "start rejected";
+
     private static final UUID A = new UUID(1, 1);
 
     private final CoordinatorFixture site = new CoordinatorFixture(Duration.ofHours(1));
@@ -42,17 +43,19 @@ final class StartCheckTest {
     }
 
     private Map<String, String> check(String... includes) {
-        return site.coordinator.checkStart(
-                new RecordKey.Request("new", "r"),
-                new DaemonRequest.CheckRequest(
-                        1,
-                        Map.of("source.profile", "west"),
-                        List.of(includes),
-                        List.of(),
-                        site.clock.get() + 60_000,
-                        true),
-                site.source.listing(),
-                site.source.admin());
+        return site.coordinator
+                .checkStart(
+                        new RecordKey.Request("new", "r"),
+                        new DaemonRequest.CheckRequest(
+                                1,
+                                Map.of("source.profile", "west"),
+                                List.of(includes),
+                                List.of(),
+                                site.clock.get() + 60_000,
+                                true),
+                        site.source.listing(),
+                        site.source.admin())
+                .details();
     }
 
     private void rejectValidations(Predicate<Request.CreateTopic> which, BridgeException rejection) {
@@ -65,13 +68,11 @@ final class StartCheckTest {
     void theCheckNamesTheRetentionThatTopicsGetFromTheSourcesBrokers() {
         site.source.admin().fakeConfigs().set("a", "retention.ms", null);
         site.source.admin().fakeConfigs().inherit("retention.ms", "-1");
-        assertThat(check("a").get(DaemonRequest.StartPreview.RETENTION)).contains("retention.ms=-1", "604800000");
+        assertThat(check("a").get("retention")).contains("retention.ms=-1", "604800000");
         assertThat(site.bridge.requests(Request.ValidateTopic.class))
                 .singleElement()
                 .satisfies(request -> assertThat(request.creation().configs()).containsEntry("retention.ms", "-1"));
-        assertThat(check().get(DaemonRequest.StartPreview.RETENTION))
-                .as("without patterns")
-                .contains("retention.ms=-1");
+        assertThat(check().get("retention")).as("without patterns").contains("retention.ms=-1");
     }
 
     @Test

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.server;
+
+import io.kmirrord.cli.plan.CutDetails;
+import io.kmirrord.cli.plan.StopDetails;
+import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.statemachine.view.StartEffects;
+import io.kmirrord.statemachine.view.StartKey;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What a detail of a document can name. Documents include the stored results of earlier releases, so it follows from the stored key. */
+enum DetailKind {
+    /** The value is a code. */
+    CODE,
+    /** The value has only figures and the mirror's own topics. */
+    OWN,
+    /** The value lists groups. */
+    GROUPS,
+    /** The value can name anything, but the key is fixed. */
+    TEXT,
+    /** Key and value are both treated as sentences that can name anything. */
+    OTHER;
+
+    static DetailKind of(String key, Visibility visible) {
+        if (key.equals(CutDetails.RECORDS)
+                || StartEffects.partition(key).filter(visible::showsName).isPresent()) {
+            return OWN;
+        }
+        if (Set.of(StopDetails.ABORTED, StopDetails.MISSING, StopDetails.LOSS).contains(key)
+                || Stream.of(ChangeReport.Shortfall.values())
+                        .anyMatch(one -> one.key().equals(key))) {
+            return TEXT;
+        }
+        return StartKey.of(key).map(DetailKind::of).orElse(OTHER);
+    }
+
+    private static DetailKind of(StartKey key) {
+        return switch (key) {
+            case REJECTED -> CODE;
+            case GENERATION, STARTED, MORE_TRUNCATIONS -> OWN;
+            case ACTIVE_GROUPS, IDLE_GROUPS, UNCHECKED_GROUPS -> GROUPS;
+            case SKIPPED, CREATED, REFUSED, LEFT_STOPPED, TAKEN_OVER, UNTESTED, RETENTION -> OTHER;
+        };
+    }
+}
