@@ -39,6 +39,15 @@ final class ArchitectureTest {
                     "org.jspecify..");
 
     @ArchTest
+    static final ArchRule theMachineNeedsNothingOfTheSharedModel = classes()
+            .that()
+            .resideInAnyPackage("io.kmirrord.statemachine", "io.kmirrord.statemachine.decision")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage(
+                    "io.kmirrord.statemachine", "io.kmirrord.statemachine.decision", "java..", "org.jspecify..");
+
+    @ArchTest
     static final ArchRule nothingAsksAClockOrAThread = com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses()
             .should()
             .callMethod(System.class, "currentTimeMillis")

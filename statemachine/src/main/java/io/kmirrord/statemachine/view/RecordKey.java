@@ -11,6 +11,11 @@ public sealed interface RecordKey {
         String mirror();
     }
 
+    /** Key of a record that is removed when its mirror forgets the topic. */
+    sealed interface OfTopic extends OfMirror {
+        String topic();
+    }
+
     /** Says whose format a topic is in: the first record of partition 0. */
     record Magic() implements RecordKey {}
 
@@ -62,16 +67,16 @@ public sealed interface RecordKey {
      * Consumer group offsets of a topic were synced in this generation; its writer is the mirror's coordinator.
      * Another that had them before writes nothing else under it.
      */
-    record GroupSync(String mirror, String topic, long generation) implements OfMirror {}
+    record GroupSync(String mirror, String topic, long generation) implements OfTopic {}
 
     /** The same of the start offsets of share groups. */
-    record ShareGroupSync(String mirror, String topic, long generation) implements OfMirror {}
+    record ShareGroupSync(String mirror, String topic, long generation) implements OfTopic {}
 
     /**
      * Configs of a topic that were taken from the source in this generation; its writer is the mirror's
      * coordinator.
      */
-    record ConfigSync(String mirror, String topic, long generation) implements OfMirror {}
+    record ConfigSync(String mirror, String topic, long generation) implements OfTopic {}
 
     /**
      * ACLs of a resource pattern that a mirror added at the destination; its writer is the mirror's coordinator.
@@ -102,10 +107,10 @@ public sealed interface RecordKey {
     }
 
     /** A topic was failed over as a drill; written by that command before the stop, and removed when the drill ends. */
-    record Drill(String mirror, String topic) implements OfMirror {}
+    record Drill(String mirror, String topic) implements OfTopic {}
 
     /** The RPO limit of a topic, on the destination. Only {@code mirrorctl} records it as proven; a daemon can withdraw that. */
-    record RpoLimit(String mirror, String topic) implements OfMirror {}
+    record RpoLimit(String mirror, String topic) implements OfTopic {}
 
     /** The RPO limits that a mirror's topics should have. Written by {@code mirrorctl}. */
     record RpoPolicy(String mirror) implements OfMirror {}

@@ -145,7 +145,7 @@ record ObsoleteRecords(
             } else if (key instanceof RecordKey.OperationOutcome outcome) {
                 unneeded = !history.contains(outcome.operationId());
             } else if (definition == null) {
-                unneeded = deleted && endsWithMirror(key);
+                unneeded = deleted && Lifetime.endsWithMirror(key);
             } else {
                 unneeded = isObsolete(record, definition.sinceGeneration(), forgotten, absence);
             }
@@ -194,13 +194,6 @@ record ObsoleteRecords(
         return List.of(List.copyOf(first), last);
     }
 
-    private static boolean endsWithMirror(RecordKey key) {
-        return !(key instanceof RecordKey.Mirror
-                || key instanceof RecordKey.Salvage
-                || key instanceof RecordKey.Request
-                || key instanceof RecordKey.RequestOutcome);
-    }
-
     private boolean isObsolete(StateRecord record, long sinceGeneration, Set<String> forgotten, Absence absence) {
         if (record.key() instanceof RecordKey.MirrorTopic key) {
             DesiredTopic newest = topics.get(key.topic());
@@ -210,19 +203,7 @@ record ObsoleteRecords(
                     || key.generation() < newest.generation()
                     || (!isStop(record) && key.revision() < newest.desired().revision());
         }
-        if (record.key() instanceof RecordKey.GroupSync key) {
-            return forgotten.contains(key.topic());
-        }
-        if (record.key() instanceof RecordKey.ShareGroupSync key) {
-            return forgotten.contains(key.topic());
-        }
-        if (record.key() instanceof RecordKey.ConfigSync key) {
-            return forgotten.contains(key.topic());
-        }
-        if (record.key() instanceof RecordKey.Drill key) {
-            return forgotten.contains(key.topic());
-        }
-        if (record.key() instanceof RecordKey.RpoLimit key) {
+        if (record.key() instanceof RecordKey.OfTopic key) {
             return forgotten.contains(key.topic());
         }
         if (record.key() instanceof RecordKey.MirrorPartitionState key && key.generation() < sinceGeneration) {

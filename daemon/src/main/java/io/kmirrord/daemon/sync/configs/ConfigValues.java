@@ -90,9 +90,12 @@ public final class ConfigValues {
         if (there == null || here == null || there.isBlank() || here.isBlank()) {
             return false;
         }
-        return key.equals(MAX_BYTES)
-                ? amount(here).compareTo(amount(there)) < 0
-                : (!RETENTION.contains(key) || has(policy, DELETE)) && shrinks(key, there, here, policy);
+        if (RETENTION.contains(key)) {
+            return has(policy, DELETE) && shrinks(key, there, here, policy);
+        }
+        return COMPACTED.contains(key)
+                ? shrinks(key, there, here, policy)
+                : amount(here).compareTo(amount(there)) < 0;
     }
 
     private static boolean begins(String cleanup, String before, String after) {

@@ -119,7 +119,8 @@ public record ExpectedConfigs(Map<String, String> values) {
         List<Harm> harms = new ArrayList<>();
         BiConsumer<String, Effect> add = (key, effect) -> harms.add(
                 new Harm(key, String.valueOf(here.effective(key)), String.valueOf(expected.effective(key)), effect));
-        Predicate<String> lower = key -> amount(here, key) < amount(expected, key);
+        Predicate<String> lower = key -> ConfigValues.isLess(
+                key, expected.effective(key), here.effective(key), here.effective(ConfigValues.CLEANUP));
         if (here.isDeleting() && expected.isDeleting()) {
             LIMITS.stream().filter(lower).forEach(key -> add.accept(key, Effect.DELETES));
         } else if (here.isDeleting() && LIMITS.stream().anyMatch(key -> amount(here, key) < Long.MAX_VALUE)) {
