@@ -56,6 +56,8 @@ final class Mm2Formats {
             if (properties.containsKey("clusters") || !properties.containsKey(CLASS)) {
                 return Mm2Input.dedicated(properties, labels);
             }
+            new Mm2Text(file, text, labels)
+                    .requirePlain(CLASS, properties.getOrDefault(CLASS, "").trim());
             Map<String, Entry> config = new TreeMap<>();
             properties.forEach((key, value) -> config.put(key, new Entry(labels.getOrDefault(key, ""), value)));
             Role.of(properties.getOrDefault(CLASS, ""))

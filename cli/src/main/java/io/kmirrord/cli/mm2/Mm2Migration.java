@@ -48,7 +48,7 @@ public record Mm2Migration(
      */
     public static Mm2Migration read(String file, String text, Optional<String> wanted, boolean keepPrefix)
             throws IOException {
-        return convert(file, Mm2Formats.read(file, text), wanted, keepPrefix);
+        return convert(file, text, Mm2Formats.read(file, text), wanted, keepPrefix);
     }
 
     /**
@@ -59,12 +59,17 @@ public record Mm2Migration(
      * @throws io.kmirrord.cli.io.CliException BAD_FILE, if no flow leads there, or to several clusters
      */
     public static Mm2Migration of(String file, Map<String, String> values, Optional<String> wanted) {
-        return convert(file, Mm2Input.dedicated(values), wanted, false);
+        return convert(file, "", Mm2Input.dedicated(values), wanted, false);
     }
 
-    private static Mm2Migration convert(String file, Mm2Input input, Optional<String> wanted, boolean keepPrefix) {
-        var properties = new Mm2Properties(file, input.values());
+    private static Mm2Migration convert(
+            String file, String content, Mm2Input input, Optional<String> wanted, boolean keepPrefix) {
+        Mm2Text text = new Mm2Text(file, content, input.labels());
+        var properties = new Mm2Properties(text, input.values());
         var enabled = properties.flows();
+        if (enabled.isEmpty()) {
+            properties.rejectMistypedFlows();
+        }
         var target = target(file, enabled, wanted);
         var flows =
                 enabled.stream().filter(flow -> flow.target().equals(target)).toList();
@@ -85,7 +90,7 @@ public record Mm2Migration(
             Optional<String> cycles = enabled.stream()
                     .filter(other -> !keepsNames && flow.isReverseOf(other))
                     .findFirst()
-                    .map(reverse -> prefix(input, new Mm2Properties(file, input.values()), reverse, where))
+                    .map(reverse -> prefix(input, new Mm2Properties(text, input.values()), reverse, where))
                     .filter(Names::isTopic);
             var mirror = new FlowConversion(properties, flow, cycles, names, notes).mirror();
             mirrors.add(mirror);

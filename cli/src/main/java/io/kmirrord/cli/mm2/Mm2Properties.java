@@ -3,9 +3,11 @@ package io.kmirrord.cli.mm2;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Properties of MirrorMaker 2, and what becomes of each. For one thread. */
@@ -14,14 +16,14 @@ final class Mm2Properties {
 
     private static final int LONGEST_NAME = 60;
     private static final String CLUSTERS = "clusters";
+    private static final Pattern ENABLED = Pattern.compile("[^ ]+->[^ .]+\\.enabled");
 
-    private final String file;
+    private final Mm2Text text;
     private final Map<String, String> values;
     private final Map<String, PropertyResult> fates = new TreeMap<>();
 
-    /** @param file its name, for messages */
-    Mm2Properties(String file, Map<String, String> values) {
-        this.file = file;
+    Mm2Properties(Mm2Text text, Map<String, String> values) {
+        this.text = text;
         this.values = new TreeMap<>(values);
     }
 
@@ -58,8 +60,39 @@ final class Mm2Properties {
         return clusters.stream()
                 .flatMap(source -> clusters.stream().map(target -> new Flow(source, target)))
                 .filter(flow -> !flow.source().equals(flow.target()))
-                .filter(flow -> flag(values.get(flow.prefix() + "enabled")).orElse(false))
+                .filter(flow -> isEnabled(flow.prefix() + "enabled"))
                 .toList();
+    }
+
+    /** A flow that was evidently meant to be enabled must not be left out silently. */
+    private boolean isEnabled(String key) {
+        String written = values.getOrDefault(key, "").toLowerCase(Locale.ROOT);
+        if (written.matches("(?s)[^a-z]*+true.*") && !flag(value(key)).orElse(false)) {
+            throw text.error(
+                    key,
+                    "has other text around 'true', so the flow is not enabled",
+                    "write only true, and put a comment on its own line");
+        }
+        return flag(written).orElse(false);
+    }
+
+    /**
+     * Looks for the line that explains why there are no {@link #flows}.
+     *
+     * @throws io.kmirrord.cli.io.CliException BAD_FILE, if there is one
+     */
+    void rejectMistypedFlows() {
+        text.requireVisibleFlows();
+        values.forEach((key, value) -> {
+            if (ENABLED.matcher(key).matches() && !value.trim().equalsIgnoreCase("false")) {
+                throw isEnabled(key)
+                        ? text.error(
+                                key,
+                                "enables a flow whose clusters are not both listed in the property clusters",
+                                "list both aliases as clusters=A,B, with nothing else on that line")
+                        : text.error(key, "is neither true nor false, so the flow is not enabled", "set it to true");
+            }
+        });
     }
 
     /**
@@ -126,7 +159,10 @@ final class Mm2Properties {
 
     private String value(String key) {
         String value = values.getOrDefault(key, "").trim();
-        Secrets.rejectJoined(file, key, value);
+        Secrets.rejectJoined(text.file(), key, value);
+        if (!Secrets.isSecretKey(key)) {
+            text.requirePlain(key, value);
+        }
         return value;
     }
 

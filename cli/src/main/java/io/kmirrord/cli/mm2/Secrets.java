@@ -60,12 +60,17 @@ final class Secrets {
      * @throws io.kmirrord.cli.io.CliException BAD_FILE
      */
     static void rejectJoined(String file, String key, String value) {
-        if (!SECRET_KEY.matcher(key).find() && JOINED.matcher(value).find()) {
+        if (!isSecretKey(key) && JOINED.matcher(value).find()) {
             throw CliError.BAD_FILE.withRemedy(
                     "remove the backslash at the end of its line, or move the secret to its own property",
                     file,
                     "the value of " + key + " contains PEM text or another property with a secret");
         }
+    }
+
+    /** Returns whether a property is meant to contain a secret, which can have any characters. */
+    static boolean isSecretKey(String key) {
+        return SECRET_KEY.matcher(key).find();
     }
 
     /** Returns whether a value of a source profile contains credentials, as {@code user:password@host} does. */

@@ -121,7 +121,8 @@ final class LocalSurvey {
         if (!uploaded.isEmpty()) {
             throw new RefusedException(
                     RefusalCode.UPLOADED_DATA,
-                    "the records to truncate in " + NameList.of(uploaded).stored() + " are in tiered storage, which Kafka cannot"
+                    "the records to truncate in " + NameList.of(uploaded).stored()
+                            + " are in tiered storage, which Kafka cannot"
                             + " truncate; select the other topics, and replicate these from scratch as in docs/deploy/tiered-storage.md");
         }
     }
