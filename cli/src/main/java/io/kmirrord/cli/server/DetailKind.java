@@ -9,7 +9,7 @@ import io.kmirrord.statemachine.view.StartKey;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What a detail of a document can name. Documents include the stored results of earlier releases, so it follows from the stored key. */
+/** The kinds of names that a detail can contain. Documents include stored results, so the kind follows from the stored key. */
 enum DetailKind {
     /** The value is a code. */
     CODE,

@@ -84,7 +84,7 @@ public final class SwitchoverRun {
 
     private final Map<String, String> details = new TreeMap<>(Map.of(
             TO_RESTART, "unknown (the switchover is already committed, or the coordinator is older than 0.4.0)"));
-    private Map<ChangeReport.Shortfall, String> shortfalls = Map.of();
+    private final Map<ChangeReport.Shortfall, String> shortfalls = new TreeMap<>();
     private List<MoveFinding> findings = List.of();
     private @Nullable Figure loss;
 
@@ -429,11 +429,10 @@ public final class SwitchoverRun {
             // Mirroring a topic back replaces its producer state on the old source.
             String gap = "unknown for topics that are already mirrored back";
             details.merge(
-                    TO_RESTART, gap, (ids, more) -> plan.direction().topics().isEmpty() ? more : ids + "; " + more);
+                    TO_RESTART, gap, (ids, same) -> plan.direction().topics().isEmpty() ? gap : ids + "; " + gap);
         }
         if (result.problem().isPresent()) {
-            shortfalls =
-                    Map.of(ChangeReport.Shortfall.LEFT_BEHIND, result.problem().get());
+            shortfalls.put(ChangeReport.Shortfall.LEFT_BEHIND, result.problem().get());
         } else if (plan.direction().started().isEmpty() && findings.stream().noneMatch(MoveFinding::lacksRecords)) {
             // A topic that is already mirrored back can no longer be compared, and equal end offsets do not show
             // removed records.
