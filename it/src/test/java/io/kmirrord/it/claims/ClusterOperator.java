@@ -212,12 +212,7 @@ final class ClusterOperator {
         cluster.await(replica + " is in " + disk(), () -> isOnDisk(partition));
     }
 
-    boolean isLedFromDisk(TopicPartition partition) {
-        return isOnDisk(partition)
-                && requireNonNull(cluster.partitions().get(partition)).leader().id() == broker().id();
-    }
-
-    private boolean isOnDisk(TopicPartition partition) {
+    boolean isOnDisk(TopicPartition partition) {
         return Files.isDirectory(disk().resolve(partition.toString()));
     }
 

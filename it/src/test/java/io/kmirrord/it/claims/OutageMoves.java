@@ -205,10 +205,10 @@ final class OutageMoves {
         }
     }
 
-    /** A full disk stops only the partitions that it leads. */
+    /** A full disk stops only the partitions of which it has a replica. */
     private static boolean waitsForDisk(Console result, ClusterOperator outage) {
         List<String> waiting = outage.cluster().partitions().keySet().stream()
-                .filter(outage::isLedFromDisk)
+                .filter(outage::isOnDisk)
                 .map(TopicPartition::toString)
                 .toList();
         List<String> unfinished = unfinished(result).stream()

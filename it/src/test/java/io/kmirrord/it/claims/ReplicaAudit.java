@@ -38,7 +38,7 @@ final class ReplicaAudit {
         this.traffic = traffic;
     }
 
-    /** Every partition catches up, unless {@code describe} names its leader's full disk. Returns whether the caught-up replicas are right. */
+    /** Every partition catches up, unless {@code describe} names the full disk of a replica. Returns whether the caught-up replicas are right. */
     boolean replicated() {
         if (!Patience.until(Patience.CLAIM, () -> stuck.containsAll(overdue()))) {
             stuck.addAll(overdue());
@@ -93,7 +93,7 @@ final class ReplicaAudit {
     private Set<TopicPartition> overdue() {
         Set<TopicPartition> overdue = lagging();
         if (!overdue.isEmpty() && namesFullDisk()) {
-            overdue.removeIf(flow.standbyOutage()::isLedFromDisk);
+            overdue.removeIf(flow.standbyOutage()::isOnDisk);
         }
         return overdue;
     }

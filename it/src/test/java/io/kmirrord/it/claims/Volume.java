@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.it.claims;
 
+import io.kmirrord.testkit.mirror.Bridges;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -8,13 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A tmpfs for a log directory, larger than the default {@code disk.floor.bytes}. Only its files use memory. It is unmounted when
+ * A tmpfs for a log directory, larger than {@code disk.floor.bytes}. Only its files use memory. It is unmounted when
  * this JVM ends, even by SIGKILL.
  */
 final class Volume implements AutoCloseable {
-    static final long FLOOR_BYTES = 10L << 30;
+    static final long FLOOR_BYTES = Bridges.DISK_FLOOR_BYTES;
 
-    private static final long SIZE_BYTES = 10 * FLOOR_BYTES;
+    private static final long SIZE_BYTES = 100L << 30;
     private static final String MOUNT_UNTIL_END_OF_INPUT =
             "trap '' HUP INT TERM; mount -t tmpfs -o size=$1 tmpfs \"$0\" && echo mounted && cat && umount -l \"$0\"";
 

@@ -165,6 +165,8 @@ final class IsolationIT {
                     .containsExactly(0L, 1L, 2L, 3L)
                     .isEqualTo(offsets(sites.west(), 1, partition));
         }
+        write(sites.west(), PARTITIONS, "in production");
+        requireFetchers(2, PARTITIONS, 0);
     }
 
     private static KafkaNode broker(int id) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Equality;
+import io.kmirrord.it.fixture.Leaders;
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Site;
@@ -14,7 +15,7 @@ import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
-import java.io.File;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -23,10 +24,14 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -82,78 +87,95 @@ final class FullDiskIT {
         write(followed, 2 * FLOOR);
 
         requireStoppedAtTheFloor();
-        fixture.awaitMirrored(List.of("followed"), LONG);
+        awaitInSync(followed, 3);
         Records.write(fixture.destination(), "own", 1, 10);
         requireRecovery("followed");
     }
 
     @Test
-    void aFollowerThatReturnsWithoutItsDaemonKeepsItsFloorThroughAFailover() {
+    void aFullBrokerLimitsItsLeadersWithoutItsDaemonButNotWhileItIsAbsent() {
         List<TopicPartition> followed = mirror("missed");
-        fixture.destination().node(SMALL).stop();
         fixture.daemons().beside(SMALL).kill();
-        write(followed, 2 * FLOOR);
-        fixture.awaitMirrored(List.of("missed"), LONG);
         volume.leaveFree(FLOOR + ROOM);
-
-        fixture.destination().node(SMALL).start();
-
+        write(followed, FLOOR);
         requireStoppedAtTheFloor();
+
+        fixture.destination().node(SMALL).kill();
+
+        fixture.awaitMirrored(List.of("missed"), LONG);
         failOver("missed");
-        requireStoppedAtTheFloor();
         volume.leaveFree(AMPLE);
+        fixture.destination().node(SMALL).start();
         awaitInSync(followed, 3);
+        new Leaders(fixture.destinationOffsets().admin()).moveTo(followed.get(0), SMALL);
+        Records.write(fixture.destination(), "missed", 3, 10);
     }
 
     @Test
-    void aReplicaThatAReassignmentAddsStopsAtTheFloor() {
+    void aThrottledReplicaKeepsRoomForWhatItHasNotFetched() {
         List<TopicPartition> moved = mirror("added");
         reassign(moved, List.of(1, 2));
         awaitInSync(moved, 2);
-        write(moved, 2 * FLOOR);
+        write(moved, ROOM);
         fixture.awaitMirrored(List.of("added"), LONG);
+        configure(ConfigResource.Type.TOPIC, "added", "leader.replication.throttled.replicas", "*");
+        throttle(1);
         volume.leaveFree(FLOOR + ROOM);
-
         reassign(moved, List.of(1, 2, SMALL));
+        await(() ->
+                moved.stream().allMatch(one -> Files.isDirectory(volume.dir().resolve(one.toString()))));
 
-        requireStoppedAtTheFloor();
+        write(moved, 2 * FLOOR);
+        await(() -> describe().contains("disk.floor.bytes stops replication"));
+        throttle(Long.MAX_VALUE);
+
+        awaitInSync(moved, 3);
+        assertThat(volume.freeBytes())
+                .as("only the replica's own catch-up is unguarded")
+                .isGreaterThanOrEqualTo(FLOOR - ROOM);
+        volume.leaveFree(AMPLE);
         requireRecovery("added");
     }
 
     @Test
-    void aFailoverThatNeedsTheFollowerUsesTheSpaceBelowTheFloor() {
-        TopicPartition partition = mirror("needed").get(0);
-        reassign(
-                List.of(partition), List.of(fixture.destinationLeader(partition).id(), SMALL));
-        awaitInSync(List.of(partition), 2);
-        volume.leaveFree(FLOOR);
-        write(List.of(partition), 2 * MIB);
-        awaitInSync(List.of(partition), 1);
+    void aStopAndOpenPartitionsKnowNoFloor() {
+        List<TopicPartition> followed = mirror("needed");
+        configure(ConfigResource.Type.TOPIC, "needed", "min.insync.replicas", "3");
+        volume.leaveFree(FLOOR + ROOM);
+        write(followed, FLOOR);
+        requireStoppedAtTheFloor();
+        volume.leaveFree(FLOOR - MIB);
 
         failOver("needed");
 
-        assertThat(volume.freeBytes()).isBetween(FLOOR / 2, FLOOR - MIB / 2);
+        answer(fixture.destinationOffsets()
+                .admin()
+                .createPartitions(Map.of("needed", NewPartitions.increaseTo(6)))
+                .all());
+        Records.write(fixture.destination(), "needed", 6, 10);
+        reassign(followed, List.of(1, 2));
+        awaitInSync(followed, 2);
+        reassign(followed, List.of(1, 2, SMALL));
+        awaitInSync(followed, 3);
     }
 
-    @Test
-    void aFailoverThatCanDoWithoutAnInSyncFollowerKeepsItsFloor() {
-        List<TopicPartition> followed = mirror("prompt").subList(0, 1);
-        TopicPartition partition = followed.get(0);
-        File segment = fixture.destinationLeader(partition)
-                .logDirs()
-                .get(0)
-                .resolve(partition + "/" + "0".repeat(20) + ".log")
-                .toFile();
-        volume.leaveFree(FLOOR + MIB / 2);
-        write(followed, MIB);
-        await(() -> segment.length() > MIB / 2);
+    private static void throttle(long bytesPerSecond) {
+        for (String broker : List.of("1", "2")) {
+            configure(
+                    ConfigResource.Type.BROKER,
+                    broker,
+                    "leader.replication.throttled.rate",
+                    Long.toString(bytesPerSecond));
+        }
+    }
 
-        failOver("prompt");
-
-        awaitInSync(followed, 2);
-        assertThat(volume.freeBytes()).isGreaterThanOrEqualTo(FLOOR);
-        volume.leaveFree(AMPLE);
-        awaitInSync(followed, 3);
+    private static void configure(ConfigResource.Type type, String name, String key, String value) {
+        answer(fixture.destinationOffsets()
+                .admin()
+                .incrementalAlterConfigs(Map.of(
+                        new ConfigResource(type, name),
+                        List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET))))
+                .all());
     }
 
     /** Returns the partitions that the small broker follows. */

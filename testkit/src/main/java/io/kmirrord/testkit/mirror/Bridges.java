@@ -21,6 +21,9 @@ import java.util.stream.Collectors;
  * @param settings of every bridge, beyond the path of its socket
  */
 public record Bridges(Path jar, Path socketDir, Map<String, String> settings) {
+    /** The disk floor unless the settings have one. The product's default is more than many temporary directories hold. */
+    public static final long DISK_FLOOR_BYTES = 256L << 20;
+
     public Bridges {
         settings = Map.copyOf(settings);
     }
@@ -46,6 +49,7 @@ public record Bridges(Path jar, Path socketDir, Map<String, String> settings) {
     private String configFile(NodePlan node) {
         var all = new LinkedHashMap<String, String>();
         all.put("socket.path", socket(node.id()).toString());
+        all.put("disk.floor.bytes", Long.toString(DISK_FLOOR_BYTES));
         all.putAll(settings);
         var file = node.dir().resolve("bridge.properties");
         var text = all.entrySet().stream()

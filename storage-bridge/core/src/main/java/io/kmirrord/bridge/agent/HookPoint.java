@@ -54,20 +54,10 @@ record HookPoint(String className, DeclaredMember member, Class<?> advice) {
             of(PARTITION, "makeFollower", "\\(.*\\)Z", MakeFollowerAdvice.class),
             of(PARTITION, "maybeReplaceCurrentWithFutureReplica", "\\(\\)Z", LogSwapAdvice.class),
             of(
-                    PARTITION,
-                    "appendRecordsToFollowerOrFutureReplica",
-                    "\\(" + RECORDS + "ZI\\)Lscala/Option;",
-                    DiskAdvice.FollowerAppend.class),
-            of(
-                    "kafka.server.RemoteLeaderEndPoint",
-                    "shouldFollowerThrottle",
-                    "\\(L[^;]*;L[^;]*;Lorg/apache/kafka/common/TopicPartition;\\)Z",
-                    DiskAdvice.Throttle.class),
-            of(
                     "kafka.server.ReplicaManager",
                     "describeLogDirs",
                     "\\(Lscala/collection/Set;\\)Ljava/util/List;",
-                    DiskAdvice.Describe.class),
+                    DiskAdvice.class),
             of(
                     LOG,
                     "maybeIncrementLogStartOffset",

@@ -152,29 +152,6 @@ public final class Hooks {
         run("makeFollower", hooks -> hooks.followerMade(partition, newLeaderEpoch));
     }
 
-    /** See {@link HookTarget#beforeFollowerAppend}. */
-    public static @Nullable Object beforeFollowerAppend(Object partition, Object records) {
-        try {
-            return target.beforeFollowerAppend(partition, records);
-        } catch (Throwable t) {
-            failed("appendRecordsToFollowerOrFutureReplica", t);
-            return null;
-        }
-    }
-
-    public static void afterFollowerAppend(long reservedBytes) {
-        run("appendRecordsToFollowerOrFutureReplica", hooks -> hooks.afterFollowerAppend(reservedBytes));
-    }
-
-    public static boolean pausesFetch(Object topicPartition) {
-        try {
-            return target.pausesFetch(topicPartition);
-        } catch (Throwable t) {
-            failed("shouldFollowerThrottle", t);
-            return false;
-        }
-    }
-
     public static int fetcherId(Object manager, Object topicPartition, int id) {
         try {
             return target.fetcherId(manager, topicPartition, id);

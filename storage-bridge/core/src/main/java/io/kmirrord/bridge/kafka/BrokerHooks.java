@@ -61,7 +61,7 @@ public final class BrokerHooks implements HookTarget {
     private final StaleLogs staleLogs;
     private final RejectedBatches rejected;
     private final Refusals refusals;
-    private final FollowerDisks disks;
+    private final DiskRequests disks;
     private final Gate gate;
     private final ProduceHook produce;
     private final MovedClients moved;
@@ -85,7 +85,7 @@ public final class BrokerHooks implements HookTarget {
         this.produce = new ProduceHook(
                 node.fences(), refusals, node.line(), new Retries(node.fences(), resets, node.line()), rejected);
         this.moved = new MovedClients(node.fences(), node.line().clients(), node::movable);
-        this.disks = new FollowerDisks(node);
+        this.disks = new DiskRequests(node);
         this.commits = new MovedCommits(node.fences(), new MirroredProducers(node));
     }
 
@@ -129,6 +129,7 @@ public final class BrokerHooks implements HookTarget {
     public boolean turnsAway(Object apis, Object request) {
         return moved.turnsAway(apis, request)
                 || confirms((KafkaApis) apis, request)
+                || disks.serves((KafkaApis) apis, request)
                 || TruncationQueries.serves(node, (KafkaApis) apis, request);
     }
 
@@ -171,7 +172,6 @@ public final class BrokerHooks implements HookTarget {
         resets.forgotten().expire();
         rejected.expire();
         node.suspendedCleaning().expire();
-        disks.expire();
         TopicsDelta topics = ((MetadataDelta) delta).topicsDelta();
         if (topics != null && !topics.deletedTopicIds().isEmpty()) {
             Predicate<String> exists = name -> ((MetadataImage) image).topics().getTopic(name) != null;
@@ -273,16 +273,6 @@ public final class BrokerHooks implements HookTarget {
                 : null;
     }
 
-    @Override
-    public @Nullable Object beforeFollowerAppend(Object partition, Object records) {
-        return disks.reserve((Partition) partition, records);
-    }
-
-    @Override
-    public void afterFollowerAppend(long reservedBytes) {
-        node.disks().release(reservedBytes);
-    }
-
     /** Negative, because a change of num.replica.fetchers stops the threads with higher ids, and would then reuse them. */
     @Override
     public int fetcherId(Object manager, Object topicPartition, int id) {
@@ -302,11 +292,6 @@ public final class BrokerHooks implements HookTarget {
     @Override
     public @Nullable Object beforeTruncation(Object partition, long offset) {
         return node.recoveryPoints().truncateFollower((Partition) partition, offset);
-    }
-
-    @Override
-    public boolean pausesFetch(Object topicPartition) {
-        return disks.pauses((TopicPartition) topicPartition);
     }
 
     @Override

@@ -46,6 +46,10 @@ public interface BrokerLine {
     /** Returns the address of a voter on the listener of that channel; empty if this node does not know the voter. */
     Optional<Node> voter(SharedServer shared, int voter);
 
-    /** Returns a new connection to another broker, with the credentials of a replica fetcher. It connects with its first request. */
-    BlockingSend brokerChannel(KafkaConfig config, SharedServer shared, Node broker);
+    /**
+     * Returns a new connection to another broker, with the credentials of a replica fetcher. It connects with its first request.
+     *
+     * @param number distinguishes the connections to one broker, from 0
+     */
+    BlockingSend brokerChannel(KafkaConfig config, SharedServer shared, Node broker, int number);
 }

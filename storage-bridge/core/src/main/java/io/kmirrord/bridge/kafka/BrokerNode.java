@@ -4,6 +4,7 @@ package io.kmirrord.bridge.kafka;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Response;
+import java.io.File;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -64,6 +65,13 @@ public final class BrokerNode implements HelloState {
 
     public DiskSpace disks() {
         return disks;
+    }
+
+    /** Returns the broker's log directories, spelled as its logs spell them. */
+    public List<String> logDirs() {
+        return sharedServer().brokerConfig().logDirs().stream()
+                .map(dir -> new File(dir).getAbsolutePath())
+                .toList();
     }
 
     public RecoveryPoints recoveryPoints() {

@@ -117,19 +117,6 @@ public interface HookTarget {
     default void followerMade(Object partition, boolean newLeaderEpoch) {}
 
     /**
-     * Before a replica appends batches that already have offsets; on a fetcher thread, or the bridge's own on a leader.
-     *
-     * @param records the MemoryRecords
-     * @return null to append; a Long to append and then pass to {@link #afterFollowerAppend}; else the Option to return instead
-     */
-    default @Nullable Object beforeFollowerAppend(Object partition, Object records) {
-        return null;
-    }
-
-    /** After that append, also if it failed. */
-    default void afterFollowerAppend(long reservedBytes) {}
-
-    /**
      * Returns the id of the fetcher thread for a TopicPartition; under the lock of the AbstractFetcherManager.
      *
      * @param id what the broker chose
@@ -145,11 +132,6 @@ public interface HookTarget {
      */
     default @Nullable Object beforeTruncation(Object partition, long offset) {
         return null;
-    }
-
-    /** Returns true if a follower must leave a TopicPartition out of its next fetch. */
-    default boolean pausesFetch(Object topicPartition) {
-        return false;
     }
 
     /**

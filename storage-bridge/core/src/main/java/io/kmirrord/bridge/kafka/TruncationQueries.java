@@ -87,16 +87,24 @@ public final class TruncationQueries {
     private static DescribeConfigsResponse response(List<TruncationQuery> queries, List<Obstacle> results) {
         DescribeConfigsResponseData data = new DescribeConfigsResponseData();
         for (int i = 0; i < queries.size(); i++) {
-            DescribeConfigsResourceResult config = new DescribeConfigsResourceResult()
-                    .setName(TruncationQuery.RESULT)
-                    .setValue(results.get(i).toText())
-                    .setConfigSource(DescribeConfigsResponse.ConfigSource.DEFAULT_CONFIG.id());
             data.results()
-                    .add(new DescribeConfigsResult()
-                            .setResourceType(ConfigResource.Type.TOPIC.id())
-                            .setResourceName(queries.get(i).toName())
-                            .setConfigs(List.of(config)));
+                    .add(result(
+                            queries.get(i).toName(),
+                            TruncationQuery.RESULT,
+                            results.get(i).toText()));
         }
         return new DescribeConfigsResponse(data);
+    }
+
+    /** Returns the entry that carries the result of a query as its only config. */
+    static DescribeConfigsResult result(String query, String name, String value) {
+        DescribeConfigsResourceResult config = new DescribeConfigsResourceResult()
+                .setName(name)
+                .setValue(value)
+                .setConfigSource(DescribeConfigsResponse.ConfigSource.DEFAULT_CONFIG.id());
+        return new DescribeConfigsResult()
+                .setResourceType(ConfigResource.Type.TOPIC.id())
+                .setResourceName(query)
+                .setConfigs(List.of(config));
     }
 }

@@ -86,7 +86,14 @@ final class AppendOps {
         Replica replica = replicas.find(request.partition());
         BatchScan scan = BatchScan.of(request.records());
         tiers.checkAppend(replica, request, scan);
-        Response.Appended appended;
+        Response.Appended appended = disks.admit(replica, scan.bytes(), () -> lockAndAppend(replica, request, scan));
+        wakeUps.accept(() -> replica.partition().tryCompleteDelayedRequests());
+        mark(replica.name().topic(), scan);
+        return appended;
+    }
+
+    private Response.Appended lockAndAppend(Replica replica, Request.Append request, BatchScan scan)
+            throws BridgeException {
         synchronized (replica.slot()) {
             // The order of the two locks is that of Partition.runCallbackIfFutureReplicaCaughtUp, which swaps a moved
             // log in: the other way round it and we would wait for each other.
@@ -94,15 +101,12 @@ final class AppendOps {
                 Lock lock = replica.readLock();
                 lock.lock();
                 try {
-                    appended = appendLocked(replica, request, scan);
+                    return appendLocked(replica, request, scan);
                 } finally {
                     lock.unlock();
                 }
             }
         }
-        wakeUps.accept(() -> replica.partition().tryCompleteDelayedRequests());
-        mark(replica.name().topic(), scan);
-        return appended;
     }
 
     private Response.Appended appendLocked(Replica replica, Request.Append request, BatchScan scan)
@@ -124,10 +128,7 @@ final class AppendOps {
         checkEpochs(replica, log, leaderEpoch, scan);
         checkSize(replica, log, scan);
         backlog.check(replica, log);
-        disks.admit(
-                log.parentDir(),
-                scan.bytes(),
-                () -> write(replica, log, request.records().duplicate(), leaderEpoch));
+        write(replica, log, request.records().duplicate(), leaderEpoch);
         replica.maybeIncrementHighWatermark(log);
         return new Response.Appended(log.logEndOffset(), log.highWatermark(), log.lastStableOffset());
     }

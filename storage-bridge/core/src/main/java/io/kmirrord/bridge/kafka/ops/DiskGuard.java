@@ -1,42 +1,164 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka.ops;
 
-import io.kmirrord.bridge.kafka.DiskSpace;
+import io.kmirrord.bridge.kafka.BrokerMembers;
+import io.kmirrord.bridge.kafka.BrokerNode;
+import io.kmirrord.bridge.kafka.DiskQuery;
+import io.kmirrord.bridge.kafka.ImageListener;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
+import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.bridge.wire.TopicIdPartition;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import kafka.cluster.Partition;
+import kafka.server.ReplicaManager;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.image.MetadataDelta;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.image.TopicImage;
+import org.apache.kafka.metadata.BrokerRegistration;
+import org.apache.kafka.metadata.PartitionRegistration;
+import org.apache.kafka.storage.internals.log.LogOffsetMetadata;
+import org.apache.kafka.storage.internals.log.LogSegment;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
+import scala.Option;
 
 /**
- * Keeps a leader's appends from filling its log dir, which would take the dir offline or the broker down (hazards.md#full-disk).
- * Thread-safe.
+ * Keeps a leader's appends from filling the log directory of any running replica, which would take the directory offline or the broker
+ * down (hazards.md#full-disk). Thread-safe; can wait for a follower, so the caller may hold no lock.
  */
-record DiskGuard(DiskSpace space) {
+final class DiskGuard implements ImageListener {
+    private final BrokerNode node;
+    private final Supplier<MetadataImage> metadata;
+    private final Map<Directory, FollowerGrant> grants = new ConcurrentHashMap<>();
+    private final Map<Integer, PeerLink> peers = new ConcurrentHashMap<>();
+    private final ExecutorService renewer = ControllerThreads.pool("disks", 1);
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+
     interface Write {
-        void run() throws BridgeException;
+        Response.Appended run() throws BridgeException;
+    }
+
+    /** A broker that restarts forgets its grants, and gets a new epoch. */
+    private record Directory(int broker, long brokerEpoch, Uuid id) {}
+
+    DiskGuard(BrokerNode node, Supplier<MetadataImage> metadata) {
+        this.node = node;
+        this.metadata = metadata;
     }
 
     /**
-     * Runs a write of this many bytes, if the log dir has room for it.
+     * Runs a write of this many bytes, if every running replica has room for it.
      *
      * @throws BridgeException {@link ErrorCode#DISK_LOW}, or the write's
      */
-    void admit(String logDir, long bytes, Write write) throws BridgeException {
-        if (!space.reserve(logDir, bytes, DiskSpace.Level.LEADER)) {
-            DiskSpace.Volume volume = space.volume(logDir);
+    Response.Appended admit(Replica replica, long bytes, Write write) throws BridgeException {
+        replica.checkLeads(replica.partition().getLeaderEpoch());
+        String logDir = replica.log().parentDir();
+        if (!node.disks().reserve(logDir, bytes)) {
             throw new BridgeException(
                     ErrorCode.DISK_LOW,
-                    volume.usableBytes(),
-                    "log directory " + logDir + " has " + volume.usableBytes() + " bytes free; accepted: at least "
-                            + volume.floorBytes() + " (" + OperationSettings.DISK_FLOOR_BYTES
-                            + ") plus 10% and 1 MiB after the append. "
-                            + (volume.floorBytes() < volume.totalBytes()
-                                    ? "Free disk space to resume appends"
-                                    : "The volume has only " + volume.totalBytes()
-                                            + " bytes: set a lower value, such as 10%, and restart the broker"));
+                    node.disks().volume(logDir).usableBytes(),
+                    node.disks().shortage(logDir, node.nodeId()));
         }
+        List<FollowerGrant> taken = new ArrayList<>();
         try {
-            write.run();
+            for (FollowerGrant grant : grantsOf(replica.id())) {
+                grant.take(bytes);
+                taken.add(grant);
+            }
+            return write.run();
         } finally {
-            space.release(bytes);
+            node.disks().release(bytes);
+            taken.forEach(grant -> grant.finished(replica.id(), bytes));
+        }
+    }
+
+    private List<FollowerGrant> grantsOf(TopicIdPartition id) {
+        PartitionRegistration partition =
+                node.fences().topics().getPartition(TopicRules.uuid(id.topicId()), id.partition());
+        List<FollowerGrant> running = new ArrayList<>();
+        for (int index = 0; partition != null && index < partition.replicas.length; index++) {
+            BrokerRegistration broker = metadata.get().cluster().broker(partition.replicas[index]);
+            Uuid directory = partition.directories[index];
+            if (broker != null && broker.id() != node.nodeId() && !broker.fenced() && broker.hasOnlineDir(directory)) {
+                running.add(grants.computeIfAbsent(
+                        new Directory(broker.id(), broker.epoch(), directory), key -> newGrant(broker, directory)));
+            }
+        }
+        return running;
+    }
+
+    private FollowerGrant newGrant(BrokerRegistration broker, Uuid directory) {
+        PeerLink link = peers.computeIfAbsent(broker.id(), id -> new PeerLink(node, PeerLink.Purpose.DISKS));
+        Optional<Node> address = PeerLink.address(node, broker);
+        return new FollowerGrant(
+                broker.id(),
+                (unfetched, needed) -> address.isEmpty()
+                        ? CompletableFuture.failedFuture(new IOException("it has no inter-broker listener"))
+                        : link.send(
+                                address.get(),
+                                List.of(new DiskQuery(node.nodeId(), directory, unfetched, needed).toName())),
+                partition -> lagBytes(partition, broker.id()),
+                System::nanoTime);
+    }
+
+    /** Returns the bytes between a follower's last fetch and the log end; the whole log if it has not fetched from this leader. */
+    private long lagBytes(TopicIdPartition id, int broker) {
+        ReplicaManager replicas = node.replicaManagerOrNull();
+        TopicImage topic = node.fences().topics().getTopic(TopicRules.uuid(id.topicId()));
+        Option<Partition> partition = replicas == null || topic == null
+                ? Option.empty()
+                : replicas.onlinePartition(new TopicPartition(topic.name(), id.partition()));
+        if (partition.isEmpty() || !partition.get().isLeader()) {
+            return 0;
+        }
+        Option<UnifiedLog> log = partition.get().log();
+        Option<org.apache.kafka.server.replica.Replica> follower =
+                partition.get().getReplica(broker);
+        if (log.isEmpty() || follower.isEmpty()) {
+            return 0;
+        }
+        LogOffsetMetadata fetched = follower.get().stateSnapshot().logEndOffsetMetadata();
+        LogOffsetMetadata end = log.get().logEndOffsetMetadata();
+        if (fetched.messageOffset >= end.messageOffset) {
+            return 0;
+        }
+        // Without the log's lock, which a truncation can hold for seconds.
+        long bytes = fetched.segmentBaseOffset == end.segmentBaseOffset
+                ? end.relativePositionInSegment
+                : BrokerMembers.localLog(log.get())
+                        .segments()
+                        .values(fetched.segmentBaseOffset, Long.MAX_VALUE)
+                        .stream()
+                        .mapToLong(LogSegment::size)
+                        .sum();
+        return bytes - Math.max(0, fetched.relativePositionInSegment);
+    }
+
+    /** Kafka publishes an image at least twice a second. */
+    @Override
+    public void onImage(MetadataDelta delta, MetadataImage image) {
+        grants.keySet().removeIf(directory -> {
+            BrokerRegistration broker = image.cluster().broker(directory.broker());
+            return broker == null || broker.fenced() || broker.epoch() != directory.brokerEpoch();
+        });
+        if (!grants.isEmpty() && scheduled.compareAndSet(false, true)) {
+            renewer.execute(() -> {
+                scheduled.set(false);
+                grants.values().forEach(FollowerGrant::renew);
+            });
         }
     }
 }

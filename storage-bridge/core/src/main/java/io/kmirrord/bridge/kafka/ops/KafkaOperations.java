@@ -65,12 +65,10 @@ public final class KafkaOperations implements BridgeOperations {
         }
         Map<Class<? extends Request>, Handler<Request>> map = new HashMap<>();
         CleanerGuard cleaner = new CleanerGuard(node);
-        AppendOps appends = new AppendOps(
-                node,
-                replicas,
-                new DiskGuard(node.disks()),
-                new UploadBacklog(settings),
-                new SecureRandom().nextLong());
+        DiskGuard disks = new DiskGuard(node, () -> image);
+        node.addImageListener(disks);
+        AppendOps appends =
+                new AppendOps(node, replicas, disks, new UploadBacklog(settings), new SecureRandom().nextLong());
         AbsentReplicas absent = new AbsentReplicas(controllers);
         TruncationChecks checks = new TruncationChecks(node, () -> image, new ReplicaCheck(node, replicas, cleaner));
         truncationChecks = checks;

@@ -2,11 +2,10 @@
 package io.kmirrord.bridge.kafka.ops;
 
 import io.kmirrord.bridge.kafka.BrokerNode;
-import io.kmirrord.bridge.truncation.Obstacle;
-import io.kmirrord.bridge.truncation.TruncationQuery;
 import io.kmirrord.bridge.wire.BridgeException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -19,11 +18,12 @@ import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.requests.DescribeConfigsRequest;
 import org.apache.kafka.common.requests.DescribeConfigsResponse;
+import org.apache.kafka.metadata.BrokerRegistration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends truncation queries to the bridge of another broker, on the inter-broker listener, one request at a time. Thread-safe. */
+/** Sends queries to the bridge of another broker, on the inter-broker listener, one request at a time. Thread-safe. */
 final class PeerLink {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.replicas");
 
@@ -41,9 +41,20 @@ final class PeerLink {
         BlockingSend open(Node broker) throws BridgeException;
     }
 
-    PeerLink(BrokerNode node) {
+    /** Each has its own connection, because a truncation check can take seconds, and appends wait for disk queries. */
+    enum Purpose {
+        TRUNCATIONS,
+        DISKS
+    }
+
+    PeerLink(BrokerNode node, Purpose purpose) {
         this(
-                broker -> node.line().brokerChannel(node.replicaManager().config(), node.sharedServer(), broker),
+                broker -> node.line()
+                        .brokerChannel(
+                                node.replicaManager().config(),
+                                node.sharedServer(),
+                                broker,
+                                purpose == Purpose.DISKS ? 1 : 0),
                 System::nanoTime);
     }
 
@@ -52,8 +63,18 @@ final class PeerLink {
         this.nanos = nanos;
     }
 
+    /** Returns the inter-broker address of a broker; empty if it is not registered or is fenced. */
+    static Optional<Node> address(BrokerNode node, @Nullable BrokerRegistration broker) {
+        return broker == null || broker.fenced()
+                ? Optional.empty()
+                : broker.node(node.sharedServer()
+                        .brokerConfig()
+                        .interBrokerListenerName()
+                        .value());
+    }
+
     /** Returns the results in the order of the queries; an empty list if that broker has no bridge that serves them. */
-    Future<List<Obstacle>> send(Node broker, List<TruncationQuery> queries) {
+    Future<List<String>> send(Node broker, List<String> queries) {
         Long sent = sentNanos;
         long silentSeconds = sent == null ? 0 : TimeUnit.NANOSECONDS.toSeconds(nanos.getAsLong() - sent);
         if (silentSeconds >= TruncationChecks.TIMEOUT_SECONDS) {
@@ -70,8 +91,7 @@ final class PeerLink {
         });
     }
 
-    private List<Obstacle> exchangeOrReconnect(Node broker, List<TruncationQuery> queries)
-            throws BridgeException, IOException {
+    private List<String> exchangeOrReconnect(Node broker, List<String> queries) throws BridgeException, IOException {
         if (channel == null) {
             return exchange(broker, queries);
         }
@@ -83,13 +103,13 @@ final class PeerLink {
         }
     }
 
-    private List<Obstacle> exchange(Node broker, List<TruncationQuery> queries) throws BridgeException, IOException {
+    private List<String> exchange(Node broker, List<String> queries) throws BridgeException, IOException {
         DescribeConfigsRequestData request = new DescribeConfigsRequestData();
-        for (TruncationQuery query : queries) {
+        for (String query : queries) {
             request.resources()
                     .add(new DescribeConfigsResource()
                             .setResourceType(ConfigResource.Type.TOPIC.id())
-                            .setResourceName(query.toName()));
+                            .setResourceName(query));
         }
         BlockingSend open = channel != null ? channel : connector.open(broker);
         channel = null;
@@ -100,7 +120,7 @@ final class PeerLink {
             channel = open;
             return response.data().results().stream()
                     .flatMap(result -> result.configs().stream())
-                    .map(config -> Obstacle.parse(config.value()))
+                    .map(config -> config.value())
                     .toList();
         } finally {
             if (channel == null) {

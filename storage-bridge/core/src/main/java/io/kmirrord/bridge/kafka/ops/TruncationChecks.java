@@ -35,7 +35,6 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.image.MetadataImage;
-import org.apache.kafka.metadata.BrokerRegistration;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.jspecify.annotations.Nullable;
 
@@ -176,7 +175,7 @@ final class TruncationChecks implements TruncationQueries.Service {
 
     /** Queries brokers concurrently. {@code ifUnsupported} is the result for a broker with an older bridge. */
     private void round(MetadataImage image, Map<Integer, List<Check>> byBroker, Kind ifUnsupported) {
-        Map<Integer, Future<List<Obstacle>>> sent = new TreeMap<>();
+        Map<Integer, Future<List<String>>> sent = new TreeMap<>();
         byBroker.forEach((broker, checks) -> sent.put(
                 broker,
                 send(image, broker, checks.stream().map(check -> check.query).toList())));
@@ -193,27 +192,26 @@ final class TruncationChecks implements TruncationQueries.Service {
         });
     }
 
-    private Future<List<Obstacle>> send(MetadataImage image, int broker, List<TruncationQuery> queries) {
+    private Future<List<String>> send(MetadataImage image, int broker, List<TruncationQuery> queries) {
         if (broker == node.nodeId()) {
             return CompletableFuture.completedFuture(
-                    queries.stream().map(local::check).toList());
+                    queries.stream().map(local::check).map(Obstacle::toText).toList());
         }
-        BrokerRegistration registration = image.cluster().broker(broker);
-        Optional<Node> address = registration == null || registration.fenced()
-                ? Optional.empty()
-                : registration.node(node.sharedServer()
-                        .brokerConfig()
-                        .interBrokerListenerName()
-                        .value());
+        Optional<Node> address = PeerLink.address(node, image.cluster().broker(broker));
         return address.isEmpty()
                 ? CompletableFuture.failedFuture(new IOException("it is offline"))
-                : peers.computeIfAbsent(broker, id -> new PeerLink(node)).send(address.get(), queries);
+                : peers.computeIfAbsent(broker, id -> new PeerLink(node, PeerLink.Purpose.TRUNCATIONS))
+                        .send(
+                                address.get(),
+                                queries.stream().map(TruncationQuery::toName).toList());
     }
 
-    private static List<Obstacle> await(int broker, Future<List<Obstacle>> response, int queries, long deadlineNanos) {
+    private static List<Obstacle> await(int broker, Future<List<String>> response, int queries, long deadlineNanos) {
         String problem;
         try {
-            return response.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+            return response.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS).stream()
+                    .map(Obstacle::parse)
+                    .toList();
         } catch (ExecutionException e) {
             problem = String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage());
         } catch (TimeoutException e) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.kmirrord.bridge.kafka.DiskSpace;
 import io.kmirrord.bridge.kafka.MovableClients;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
@@ -138,23 +137,5 @@ final class RulesTest {
             assertThatThrownBy(() -> OperationSettings.of(Map.of("disk.floor.bytes", invalid)))
                     .hasMessageContaining("disk.floor.bytes=" + invalid + "; accepted: 0 or more bytes, 0% to 99%");
         }
-    }
-
-    @Test
-    void aFloorAboveTheSizeOfTheVolumeIsNotBlamedOnItsContents() {
-        DiskSpace space = new DiskSpace();
-        space.floor(OperationSettings.of(Map.of("disk.floor.bytes", "" + Long.MAX_VALUE))::floorOf);
-        assertThatThrownBy(() -> new DiskGuard(space).admit(".", 1, () -> {}))
-                .hasMessageContaining("set a lower value, such as 10%");
-    }
-
-    @Test
-    void concurrentAppendsShareTheFreeSpaceAndAFailedOneReturnsIt() {
-        DiskSpace space = new DiskSpace();
-        DiskGuard guard = new DiskGuard(space);
-        long most = space.volume(".").usableBytes() / 3 * 2;
-        assertThatThrownBy(() -> guard.admit(".", most, () -> guard.admit(".", most, () -> {})))
-                .hasMessageContaining("Free disk space");
-        assertThat(space.reserve(".", most, DiskSpace.Level.FOLLOWER)).isTrue();
     }
 }

@@ -103,14 +103,14 @@ public final class LineNN implements BrokerLine {
     }
 
     @Override
-    public BlockingSend brokerChannel(KafkaConfig config, SharedServer shared, Node broker) {
+    public BlockingSend brokerChannel(KafkaConfig config, SharedServer shared, Node broker, int number) {
         // The fetcher id only names the connection's metrics, and must differ from those of the replica fetchers.
         return new BrokerBlockingSender(
                 new BrokerEndPoint(broker.id(), broker.host(), broker.port()),
                 config,
                 shared.metrics(),
                 shared.time(),
-                Integer.MAX_VALUE,
+                Integer.MAX_VALUE - number,
                 "kmirrord-bridge-" + config.nodeId(),
                 new LogContext("[kmirrord-bridge to broker " + broker.id() + "] "));
     }
