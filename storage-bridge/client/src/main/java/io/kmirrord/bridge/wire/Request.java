@@ -256,6 +256,9 @@ public sealed interface Request {
     /** Returns the clients that this broker sends to another cluster. Answer: {@link Response.Move}. */
     record DescribeMove() implements Request {}
 
+    /** Returns the condition of the bridge itself. Answer: {@link Response.BridgeState}. */
+    record DescribeBridge() implements Request {}
+
     /**
      * Gives all of the topics the same RPO limit, or none of them. Idempotent. A value that cannot follow the present one is
      * {@link ErrorCode#NOT_MONOTONIC}. Answer: {@link Response.Written}.

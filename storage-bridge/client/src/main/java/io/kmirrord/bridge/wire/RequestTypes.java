@@ -324,6 +324,12 @@ final class RequestTypes {
             new MessageType<>(
                     29, "DESCRIBE_MOVE", Request.DescribeMove.class, (out, m) -> {}, in -> new Request.DescribeMove()),
             new MessageType<>(
+                    42,
+                    "DESCRIBE_BRIDGE",
+                    Request.DescribeBridge.class,
+                    (out, m) -> {},
+                    in -> new Request.DescribeBridge()),
+            new MessageType<>(
                     30,
                     "PUT_RPO_LIMIT",
                     Request.PutRpoLimit.class,

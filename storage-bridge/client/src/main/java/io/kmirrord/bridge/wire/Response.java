@@ -212,6 +212,30 @@ public sealed interface Response {
     record Move(List<String> clients) implements Response {}
 
     /**
+     * The failures of a hook since the node started.
+     *
+     * @param ageMs of the last one; {@link Long#MAX_VALUE} if there was none
+     */
+    record HookCount(String hook, long failures, long ageMs) {}
+
+    /**
+     * The volume of a log directory.
+     *
+     * @param low whether it has no room for mirrored records
+     */
+    record LogDir(String path, long freeBytes, long floorBytes, boolean low) {}
+
+    /**
+     * The condition of a bridge.
+     *
+     * @param unavailable the names of the features that did not link
+     */
+    record BridgeState(List<HookCount> hooks, List<String> unavailable, List<LogDir> logDirs) implements Response {
+        /** The feature that the source of a switchover needs. */
+        public static final String SWITCHOVER = "switchover";
+    }
+
+    /**
      * A topic with an RPO limit that is not released.
      *
      * @param limit in its stored form

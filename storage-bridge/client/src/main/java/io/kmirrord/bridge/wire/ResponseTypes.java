@@ -237,6 +237,36 @@ final class ResponseTypes {
                     (out, m) -> out.list(m.clients(), FieldWriter::text),
                     in -> new Response.Move(in.list("clients", r -> r.text("client")))),
             new MessageType<>(
+                    91,
+                    "BRIDGE_STATE",
+                    Response.BridgeState.class,
+                    (out, m) -> {
+                        out.list(m.hooks(), (w, hook) -> {
+                            w.text(hook.hook());
+                            w.int64(hook.failures());
+                            w.int64(hook.ageMs());
+                        });
+                        out.list(m.unavailable(), FieldWriter::text);
+                        out.list(m.logDirs(), (w, dir) -> {
+                            w.text(dir.path());
+                            w.int64(dir.freeBytes());
+                            w.int64(dir.floorBytes());
+                            w.bool(dir.low());
+                        });
+                    },
+                    in -> new Response.BridgeState(
+                            in.list(
+                                    "hooks",
+                                    r -> new Response.HookCount(r.text("hook"), r.int64("failures"), r.int64("ageMs"))),
+                            in.list("unavailable", r -> r.text("feature")),
+                            in.list(
+                                    "logDirs",
+                                    r -> new Response.LogDir(
+                                            r.text("path"),
+                                            r.int64("freeBytes"),
+                                            r.int64("floorBytes"),
+                                            r.bool("low"))))),
+            new MessageType<>(
                     84,
                     "RPO_LIMITS",
                     Response.RpoLimits.class,

@@ -85,6 +85,8 @@ public final class CheckMain {
 
     private static int print(ClassBytes broker, PrintStream out) throws IOException {
         LinkReport report = OwnClasses.check(broker);
+        // First, so that the verdict stays on the screen.
+        Footprint.print(out);
         out.println("bridge:  " + BridgeVersion.CURRENT + ", broker lines " + Adapter.known());
         out.println("broker:  " + report.brokerVersion());
         Adapter adapter = report.adapter();
@@ -93,7 +95,7 @@ public final class CheckMain {
         KnownFaults.of(report).forEach(fault -> out.println("warning: " + fault));
         ReservedName.warning(broker).ifPresent(warning -> out.println("warning: " + warning));
         if (report.linked()) {
-            new OptionalHooks(broker, report).warnings().forEach(warning -> out.println("warning: " + warning));
+            OptionalHooks.warnings(report.unavailable()).forEach(warning -> out.println("warning: " + warning));
             out.println("linked:  yes, " + report.checked() + " classes and members checked");
             return OK;
         }

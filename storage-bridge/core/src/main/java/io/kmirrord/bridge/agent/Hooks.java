@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.agent;
 
+import io.kmirrord.bridge.kafka.HookFailures;
 import io.kmirrord.bridge.kafka.HookTarget;
 import io.kmirrord.bridge.kafka.HookTarget.ProduceSplit;
+import io.kmirrord.bridge.link.Hook;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,6 @@ public final class Hooks {
     private static volatile HookTarget target = NONE;
     private static boolean abandoned;
     private static final ThreadLocal<Boolean> MAKING_LEADER = ThreadLocal.withInitial(() -> false);
-    private static final AtomicLong FAILURES = new AtomicLong();
 
     private Hooks() {}
 
@@ -33,19 +33,19 @@ public final class Hooks {
     }
 
     public static void sharedServerBuilt(Object sharedServer) {
-        run("SharedServer", hooks -> hooks.sharedServerBuilt(sharedServer));
+        run(Hook.SHARED_SERVER, hooks -> hooks.sharedServerBuilt(sharedServer));
     }
 
     public static void replicaManagerBuilt(Object replicaManager) {
-        run("ReplicaManager", hooks -> hooks.replicaManagerBuilt(replicaManager));
+        run(Hook.REPLICA_MANAGER, hooks -> hooks.replicaManagerBuilt(replicaManager));
     }
 
     public static void quorumControllerBuilt(Object quorumController) {
-        run("QuorumController", hooks -> hooks.quorumControllerBuilt(quorumController));
+        run(Hook.CONTROLLER, hooks -> hooks.quorumControllerBuilt(quorumController));
     }
 
     public static void transactionCoordinatorBuilt(Object coordinator) {
-        run("TransactionCoordinator", hooks -> hooks.transactionCoordinatorBuilt(coordinator));
+        run(Hook.TRANSACTION_COORDINATOR, hooks -> hooks.transactionCoordinatorBuilt(coordinator));
     }
 
     /** Returns true if the advice is to skip the method. */
@@ -53,7 +53,7 @@ public final class Hooks {
         try {
             return target.delaysTransaction(transactionalId, partitions, callback);
         } catch (Throwable t) {
-            failed("handleAddPartitionsToTransaction", t);
+            failed(Hook.ADD_PARTITIONS, t);
             return false;
         }
     }
@@ -63,7 +63,7 @@ public final class Hooks {
         try {
             return target.turnsAway(apis, request);
         } catch (Throwable t) {
-            failed("KafkaApis.handle", t);
+            failed(Hook.REQUEST, t);
             return false;
         }
     }
@@ -73,7 +73,7 @@ public final class Hooks {
         try {
             return target.beforeEndTransaction(transactionalId, producerId, result, callback);
         } catch (Throwable t) {
-            failed("handleEndTransaction", t);
+            failed(Hook.END_TRANSACTION, t);
             return callback;
         }
     }
@@ -83,7 +83,7 @@ public final class Hooks {
         try {
             return target.consumerHeartbeat(request, response);
         } catch (Throwable t) {
-            failed("consumerGroupHeartbeat", t);
+            failed(Hook.CONSUMER_HEARTBEAT, t);
             return response;
         }
     }
@@ -93,17 +93,17 @@ public final class Hooks {
         try {
             return target.controllerCalled(request);
         } catch (Throwable t) {
-            failed("allocateProducerIds", t);
+            failed(Hook.CONTROLLER_CALL, t);
             return null;
         }
     }
 
     public static void beforeImage(Object delta, Object image) {
-        run("onMetadataUpdate", hooks -> hooks.beforeImage(delta, image));
+        run(Hook.METADATA, hooks -> hooks.beforeImage(delta, image));
     }
 
     public static void afterImage(Object delta, Object image) {
-        run("onMetadataUpdate", hooks -> hooks.afterImage(delta, image));
+        run(Hook.METADATA, hooks -> hooks.afterImage(delta, image));
     }
 
     /** Returns null to append, else what the advice is to throw or to return instead. */
@@ -111,7 +111,7 @@ public final class Hooks {
         try {
             return target.beforeAppend(log, records, leaderEpoch, origin);
         } catch (Throwable t) {
-            failed("appendAsLeader", t);
+            failed(Hook.APPEND, t);
             return null;
         }
     }
@@ -122,7 +122,7 @@ public final class Hooks {
 
     public static void leaderMade(Object partition) {
         MAKING_LEADER.remove();
-        run("makeLeader", hooks -> hooks.leaderMade(partition));
+        run(Hook.MAKE_LEADER, hooks -> hooks.leaderMade(partition));
     }
 
     /** Returns true if the advice is to skip the method. */
@@ -133,7 +133,7 @@ public final class Hooks {
         try {
             return target.skipsEpochStart(log);
         } catch (Throwable t) {
-            failed("assignEpochStartOffset", t);
+            failed(Hook.EPOCH_START, t);
             return false;
         }
     }
@@ -143,20 +143,20 @@ public final class Hooks {
         try {
             return target.endOfUnknownEpoch(log, epoch);
         } catch (Throwable t) {
-            failed("endOffsetForEpoch", t);
+            failed(Hook.EPOCH_END, t);
             return Optional.empty();
         }
     }
 
     public static void followerMade(Object partition, boolean newLeaderEpoch) {
-        run("makeFollower", hooks -> hooks.followerMade(partition, newLeaderEpoch));
+        run(Hook.MAKE_FOLLOWER, hooks -> hooks.followerMade(partition, newLeaderEpoch));
     }
 
     public static int fetcherId(Object manager, Object topicPartition, int id) {
         try {
             return target.fetcherId(manager, topicPartition, id);
         } catch (Throwable t) {
-            failed("getFetcherId", t);
+            failed(Hook.FETCHER_ID, t);
             return id;
         }
     }
@@ -166,17 +166,17 @@ public final class Hooks {
         try {
             return target.beforeTruncation(partition, offset);
         } catch (Throwable t) {
-            failed("truncateTo", t);
+            failed(Hook.TRUNCATION, t);
             return null;
         }
     }
 
     public static void logDirsDescribed(Object replicaManager, Object partitions, Object results) {
-        run("describeLogDirs", hooks -> hooks.logDirsDescribed(replicaManager, partitions, results));
+        run(Hook.LOG_DIRS, hooks -> hooks.logDirsDescribed(replicaManager, partitions, results));
     }
 
     public static void logSwapped(Object partition) {
-        run("maybeReplaceCurrentWithFutureReplica", hooks -> hooks.logSwapped(partition));
+        run(Hook.LOG_SWAP, hooks -> hooks.logSwapped(partition));
     }
 
     /** Returns what the advice is to throw, or null. */
@@ -184,7 +184,7 @@ public final class Hooks {
         try {
             return target.beforeLogStart(log, offset, reason);
         } catch (Throwable t) {
-            failed("maybeIncrementLogStartOffset", t);
+            failed(Hook.LOG_START, t);
             return null;
         }
     }
@@ -194,7 +194,7 @@ public final class Hooks {
         try {
             return target.beforeUpload(log, segment, end);
         } catch (Throwable t) {
-            failed("copyLogSegment", t);
+            failed(Hook.UPLOAD, t);
             return null;
         }
     }
@@ -204,7 +204,7 @@ public final class Hooks {
         try {
             return target.stableOffset(completedTransaction, stableOffset);
         } catch (Throwable t) {
-            failed("lastStableOffset", t);
+            failed(Hook.STABLE_OFFSET, t);
             return stableOffset;
         }
     }
@@ -214,13 +214,13 @@ public final class Hooks {
         try {
             return target.uncleanableOffset(log, offset);
         } catch (Throwable t) {
-            failed("calculateCleanableBytes", t);
+            failed(Hook.CLEANER, t);
             return 0; // compaction cannot be undone, and the cleaner asks again in its next round
         }
     }
 
     public static void transactionIndexLoaded(Object index) {
-        run("TransactionIndex.sanityCheck", hooks -> hooks.transactionIndexLoaded(index));
+        run(Hook.TRANSACTION_INDEX, hooks -> hooks.transactionIndexLoaded(index));
     }
 
     /** Returns null to go on unchanged, else {@code {entries or null, callback}}. */
@@ -229,7 +229,7 @@ public final class Hooks {
             ProduceSplit split = target.beforeProduce(replicaManager, entries, callback);
             return split == null ? null : array(split);
         } catch (Throwable t) {
-            failed("handleProduceAppend", t);
+            failed(Hook.PRODUCE, t);
             return null;
         }
     }
@@ -239,7 +239,7 @@ public final class Hooks {
         return new Object[] {split.entries(), split.callback()};
     }
 
-    private static void run(String hook, java.util.function.Consumer<HookTarget> call) {
+    private static void run(Hook hook, java.util.function.Consumer<HookTarget> call) {
         try {
             call.accept(target);
         } catch (Throwable t) {
@@ -247,10 +247,10 @@ public final class Hooks {
         }
     }
 
-    private static void failed(String hook, Throwable t) {
-        long count = FAILURES.incrementAndGet();
+    private static void failed(Hook hook, Throwable t) {
+        long count = HookFailures.count(hook);
         if (Long.bitCount(count) == 1) { // the 1st, 2nd, 4th, ...: a hook on the produce path must not flood the log
-            BridgeLog.LOG.error("hook " + hook + " failed (failure number " + count + " of this JVM)", t);
+            BridgeLog.LOG.error("hook " + hook + " failed (its failure number " + count + "). " + hook.failure(), t);
         }
     }
 }

@@ -4,14 +4,15 @@ package io.kmirrord.bridge.agent;
 import io.kmirrord.bridge.link.LinkReport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Linked adapter and woven hooks of this JVM. Thread-safe. */
 final class Installation {
     private final LinkReport report;
-    private final List<String> weaveProblems = new CopyOnWriteArrayList<>();
+    private final Map<String, String> weaveProblems = new ConcurrentHashMap<>();
     private final Set<String> woven = ConcurrentHashMap.newKeySet();
 
     Installation(LinkReport report) {
@@ -31,13 +32,17 @@ final class Installation {
     }
 
     void failed(String className, Throwable cause) {
-        weaveProblems.add("failed to install the hook in " + className + ": " + cause);
+        weaveProblems.putIfAbsent(className, "failed to install the hook in " + className + ": " + cause);
+    }
+
+    Optional<String> problemOf(String className) {
+        return Optional.ofNullable(weaveProblems.get(className));
     }
 
     /** Returns why the bridge does not work here; empty if it does. */
     List<String> problems() {
         List<String> problems = new ArrayList<>(report.problems());
-        problems.addAll(weaveProblems);
+        problems.addAll(weaveProblems.values());
         return List.copyOf(problems);
     }
 

@@ -5,9 +5,9 @@ import io.kmirrord.bridge.kafka.HelloState;
 import io.kmirrord.bridge.kafka.ops.OperationSettings;
 import io.kmirrord.bridge.server.BridgeOperations;
 import io.kmirrord.bridge.server.BridgeServer;
+import io.kmirrord.bridge.server.PropertyReader;
 import io.kmirrord.bridge.server.ServerConfig;
 import java.io.IOException;
-import java.util.Map;
 import java.util.function.Function;
 
 /** Brings up the socket of a node, on a thread of its own: the thread that builds the node waits for nothing. */
@@ -19,17 +19,18 @@ final class NodeServer {
      *
      * @param operations makes the operations with the settings of the option
      */
-    static void start(String argument, HelloState state, Function<Map<String, String>, BridgeOperations> operations) {
+    static void start(String argument, HelloState state, Function<OperationSettings, BridgeOperations> operations) {
         Thread thread = new Thread(() -> run(argument, state, operations), "kmirrord-bridge-open");
         thread.setDaemon(true);
         thread.start();
     }
 
     private static void run(
-            String argument, HelloState state, Function<Map<String, String>, BridgeOperations> operations) {
+            String argument, HelloState state, Function<OperationSettings, BridgeOperations> operations) {
         try {
-            Map<String, String> settings = AgentSettings.read(argument, state.clusterId(), state.nodeId());
-            ServerConfig config = ServerConfig.parse(settings, OperationSettings.KEYS);
+            PropertyReader reader = new PropertyReader(AgentSettings.read(argument, state.clusterId(), state.nodeId()));
+            OperationSettings settings = OperationSettings.read(reader);
+            ServerConfig config = ServerConfig.parse(reader, OperationSettings.KEYS);
             BridgeServer.start(config, operations.apply(settings));
             BridgeLog.LOG.info("storage bridge of node " + state.nodeId() + " of cluster " + state.clusterId()
                     + " serves at " + config.socketPath());

@@ -1,53 +1,52 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.agent;
 
-import io.kmirrord.bridge.link.ClassBytes;
-import io.kmirrord.bridge.link.LinkCheck;
+import io.kmirrord.bridge.link.Feature;
 import io.kmirrord.bridge.link.LinkReport;
-import java.io.IOException;
 import java.lang.instrument.Instrumentation;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The hooks that serve only performance. They have their own link check and their own transformer, so that a failure is only a warning.
- * Their code may use only those members of the broker that the rest of the bridge needs too. Confined to one thread.
- */
+/** The hooks of all features but {@link Feature#CORE}. They have their own transformer, so that a failure affects only its feature. Stateless. */
 final class OptionalHooks {
-    private final List<HookPoint> linked = new ArrayList<>();
-    private final List<String> problems = new ArrayList<>();
-    private final Installation installation;
+    private OptionalHooks() {}
 
-    /** Looks the hooks up in a broker that has passed the link check. */
-    OptionalHooks(ClassBytes broker, LinkReport report) {
-        installation = new Installation(report);
-        for (HookPoint point : HookPoint.OPTIONAL) {
-            try {
-                LinkCheck.problem(broker, point.member()).ifPresentOrElse(problems::add, () -> linked.add(point));
-            } catch (IOException | RuntimeException e) {
-                problems.add(point.member() + ": " + e);
-            }
-        }
-    }
-
-    /** Loads the hooked classes, so the transformer of the required hooks must be installed first. */
-    void install(Instrumentation instrumentation, @Nullable ClassLoader loader) {
+    /**
+     * Installs the hooks of the features that linked. Loads the hooked classes, so the transformer of the required hooks must be installed first.
+     *
+     * @return the problems of each unavailable feature
+     */
+    static Map<Feature, List<String>> install(
+            Instrumentation instrumentation, @Nullable ClassLoader loader, LinkReport report) {
+        Map<Feature, List<String>> unavailable = new TreeMap<>(report.unavailable());
+        List<HookPoint> linked = HookPoint.ALL.stream()
+                .filter(point -> point.hook().feature() != Feature.CORE
+                        && !unavailable.containsKey(point.hook().feature()))
+                .toList();
+        Installation installation = new Installation(report);
         try {
             HookWeaver.install(instrumentation, linked, installation);
             Startup.loadHookedClasses(instrumentation, loader, linked, installation);
         } catch (RuntimeException | LinkageError e) {
-            problems.add(e.toString());
+            linked.forEach(point -> installation.failed(point.className(), e));
         }
-        problems.addAll(installation.problems());
+        for (HookPoint point : linked) {
+            installation
+                    .problemOf(point.className())
+                    .ifPresent(problem -> unavailable.putIfAbsent(point.hook().feature(), List.of(problem)));
+        }
+        return unavailable;
     }
 
-    /** Returns a line for the operator about each problem. */
-    List<String> warnings() {
-        return problems.stream()
-                .map(
-                        problem -> "an optional hook is unavailable (" + problem
-                                + "). Mirroring works, but its catch-ups and truncations can delay the replication of other topics; install a bridge that supports this broker fully")
-                .toList();
+    /** Returns a line for the operator about each feature. */
+    static List<String> warnings(Map<Feature, List<String>> unavailable) {
+        return new TreeMap<>(unavailable)
+                .entrySet().stream()
+                        .map(one -> "an optional hook is unavailable, which disables the feature '"
+                                + one.getKey().label() + "' (" + String.join("; ", one.getValue()) + "). "
+                                + one.getKey().ifMissing() + "; install a bridge that supports this broker fully")
+                        .toList();
     }
 }

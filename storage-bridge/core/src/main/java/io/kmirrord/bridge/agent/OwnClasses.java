@@ -25,8 +25,9 @@ final class OwnClasses {
 
     /** Makes the link check of the bridge in this jar, with the adapter of {@link Adapter#PROPERTY} if it is set. */
     static LinkReport check(ClassBytes broker) throws IOException {
-        List<DeclaredMember> declared = new ArrayList<>(ReflectiveMembers.ALL);
-        HookPoint.REQUIRED.forEach(point -> declared.add(point.member()));
+        List<DeclaredMember> declared = new ArrayList<>();
+        ReflectiveMembers.ALL.forEach(use -> declared.addAll(use.members()));
+        HookPoint.ALL.forEach(point -> declared.add(point.member()));
         return new LinkCheck(ClassBytes.ofLoader(OwnClasses.class.getClassLoader()), inJar())
                 .run(broker, System.getProperty(Adapter.PROPERTY, ""), declared);
     }

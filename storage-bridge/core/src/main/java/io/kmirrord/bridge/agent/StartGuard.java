@@ -63,18 +63,32 @@ final class StartGuard {
      * @param topics names by topic id, in Kafka's text form
      */
     void check(Map<String, String> configs, Map<String, String> topics) {
+        endFor(
+                "is not linked, so it would accept client writes to %d topic(s) that are fenced, closed by a switchover or under an RPO limit",
+                "without fences", () -> fenced(configs, topics));
+    }
+
+    /** Judges a metadata image on a broker whose bridge lacks only the feature for tiered storage. */
+    void checkTiered(Supplier<Set<String>> tieredMirrors) {
+        endFor(
+                "lacks the feature 'tiered storage', so it could not limit the uploads of %d mirror topic(s)",
+                "without replicating them", tieredMirrors);
+    }
+
+    private void endFor(String problem, String otherwise, Supplier<Set<String>> topics) {
+        if (over) {
+            return;
+        }
         Stage now = stage.get();
-        over |= now == Stage.STARTED || (now == Stage.UNKNOWN && !firstImage);
+        over = now == Stage.STARTED || (now == Stage.UNKNOWN && !firstImage);
         firstImage = false;
-        Set<String> fenced = fenced(configs, topics);
-        if (!over && !fenced.isEmpty()) {
-            end.accept(
-                    "this broker does not start: its storage bridge is not linked, so it would accept client writes to "
-                            + fenced.size()
-                            + " topic(s) that are fenced, closed by a switchover or under an RPO limit, including "
-                            + fenced.stream().limit(MOST_NAMED).toList()
-                            + ". The bridge's earlier error in the broker's log gives the cause and the remedy. To start without fences, set "
-                            + OperationSettings.FENCES_REQUIRED + "=false in the bridge's settings");
+        Set<String> affected = topics.get();
+        if (!over && !affected.isEmpty()) {
+            end.accept("this broker does not start: its storage bridge "
+                    + problem.replace("%d", Integer.toString(affected.size())) + ", including "
+                    + affected.stream().limit(MOST_NAMED).toList()
+                    + ". The bridge's earlier error in the broker's log gives the cause and the remedy. To start "
+                    + otherwise + ", set " + OperationSettings.FENCES_REQUIRED + "=false in the bridge's settings");
         }
     }
 

@@ -4,20 +4,24 @@ package io.kmirrord.bridge.agent;
 import io.kmirrord.bridge.kafka.BrokerHooks;
 import io.kmirrord.bridge.kafka.BrokerLine;
 import io.kmirrord.bridge.kafka.BrokerNode;
+import io.kmirrord.bridge.kafka.TieredMirrors;
 import io.kmirrord.bridge.kafka.ops.ControllerService;
 import io.kmirrord.bridge.kafka.ops.KafkaOperations;
 import io.kmirrord.bridge.kafka.ops.OperationSettings;
 import io.kmirrord.bridge.link.Adapter;
 import io.kmirrord.bridge.link.ClassBytes;
+import io.kmirrord.bridge.link.Feature;
 import io.kmirrord.bridge.link.LinkReport;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Starts the bridge in a JVM that is about to become a node: link check first, then all required hooks or none. Stateless. */
+/** Starts the bridge in a JVM that is about to become a node: link check first, then all hooks of a feature or none. Stateless. */
 final class Startup {
     private Startup() {}
 
@@ -26,19 +30,17 @@ final class Startup {
         LinkReport report = OwnClasses.check(ClassBytes.ofLoader(loader));
         report.overrideWarning().ifPresent(warning -> BridgeLog.LOG.warn(warning));
         Installation installation = new Installation(report);
+        Map<Feature, List<String>> unavailable = Map.of();
         if (report.linked()) {
             HookWeaver.install(instrumentation, HookPoint.REQUIRED, installation);
-            OptionalHooks optional = new OptionalHooks(ClassBytes.ofLoader(loader), report);
-            optional.install(instrumentation, loader);
+            unavailable = OptionalHooks.install(instrumentation, loader, report);
             loadHookedClasses(instrumentation, loader, HookPoint.REQUIRED, installation);
-            if (installation.problems().isEmpty()) {
-                optional.warnings().forEach(warning -> BridgeLog.LOG.warn(warning));
-            }
         } else {
             HookWeaver.install(instrumentation, List.of(HookPoint.SHARED_SERVER), installation);
         }
         if (installation.problems().isEmpty()) {
-            startLinked(argument, installation);
+            OptionalHooks.warnings(unavailable).forEach(warning -> BridgeLog.LOG.warn(warning));
+            startLinked(argument, installation, unavailable.keySet());
         } else {
             BridgeLog.LOG.error(
                     "the storage bridge enforces no fences and rejects every operation: " + installation.explanation());
@@ -72,17 +74,19 @@ final class Startup {
         }
     }
 
-    private static void startLinked(String argument, Installation installation) throws ReflectiveOperationException {
+    private static void startLinked(String argument, Installation installation, Set<Feature> unavailable)
+            throws ReflectiveOperationException {
         Adapter adapter = Objects.requireNonNull(installation.report().adapter(), "linked");
         BrokerLine line = Class.forName(adapter.className())
                 .asSubclass(BrokerLine.class)
                 .getDeclaredConstructor()
                 .newInstance();
-        BrokerNode node = new BrokerNode(line);
+        BrokerNode node = new BrokerNode(line, unavailable);
+        if (unavailable.contains(Feature.TIERED_STORAGE) && fencesRequired(argument)) {
+            TieredMirrors.follow(node, StartGuard.ofThisBroker()::checkTiered);
+        }
         Hooks.install(new BrokerHooks(
-                node,
-                () -> NodeServer.start(
-                        argument, node, settings -> operations(node, installation, OperationSettings.of(settings)))));
+                node, () -> NodeServer.start(argument, node, settings -> operations(node, installation, settings))));
         BridgeLog.LOG.info("storage bridge " + BridgeVersion.CURRENT + " linked with broker "
                 + installation.report().brokerVersion() + ", adapter " + adapter.line() + ", "
                 + installation.report().checked() + " members checked");

@@ -3,6 +3,7 @@ package io.kmirrord.bridge.kafka;
 
 import io.kmirrord.bridge.kafka.HookTarget.ProduceSplit;
 import io.kmirrord.bridge.kafka.rpo.RpoLeaders;
+import io.kmirrord.bridge.link.Hook;
 import io.kmirrord.bridge.wire.LowDisk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -347,6 +348,7 @@ public final class BrokerHooks implements HookTarget {
                         wrong);
             }
         } catch (IOException e) {
+            HookFailures.count(Hook.TRANSACTION_INDEX);
             LOG.error(
                     "{}: cannot be checked; consumers of this partition may receive records of aborted transactions",
                     file,

@@ -33,12 +33,16 @@ public final class BrokerMembers {
     private static final Method CLEANING_STATE = method(LogCleanerManager.class, "cleaningState", TopicPartition.class);
     private static final Field LOG_LOCK = field(UnifiedLog.class, "lock");
     private static final Field LOCAL_LOG = field(UnifiedLog.class, "localLog");
-    private static final Field HIGHEST_UPLOADED = field(UnifiedLog.class, "highestOffsetInRemoteStorage");
     private static final Field LOCAL_LOG_START = field(UnifiedLog.class, "localLogStartOffset");
-    private static final Field REMOTE_METADATA = field(RemoteLogManager.class, "remoteLogMetadataManagerPlugin");
     private static final Field PRODUCERS = field(ProducerStateManager.class, "producers");
     private static final Field PRODUCER_COUNT = field(ProducerStateManager.class, "producerIdCount");
     private static final Field BATCHES = field(ProducerStateEntry.class, "batchMetadata");
+
+    /** Looked up with the first use, because only the feature for tiered storage needs them. */
+    private static final class Tiered {
+        static final Field HIGHEST_UPLOADED = field(UnifiedLog.class, "highestOffsetInRemoteStorage");
+        static final Field REMOTE_METADATA = field(RemoteLogManager.class, "remoteLogMetadataManagerPlugin");
+    }
 
     private BrokerMembers() {}
 
@@ -91,7 +95,7 @@ public final class BrokerMembers {
 
     /** Returns the offset below which the broker considers the log uploaded; 0 until it has read the remote metadata. */
     public static long uploadedEnd(UnifiedLog log) {
-        return (long) get(HIGHEST_UPLOADED, log) + 1;
+        return (long) get(Tiered.HIGHEST_UPLOADED, log) + 1;
     }
 
     static void setLocalLogStartOffset(UnifiedLog log, long offset) {
@@ -103,7 +107,7 @@ public final class BrokerMembers {
     }
 
     public static RemoteLogMetadataManager remoteMetadata(RemoteLogManager manager) {
-        return (RemoteLogMetadataManager) ((Plugin<?>) get(REMOTE_METADATA, manager)).get();
+        return (RemoteLogMetadataManager) ((Plugin<?>) get(Tiered.REMOTE_METADATA, manager)).get();
     }
 
     /** Returns the live map; changed only under {@link #lock(UnifiedLog)}. */

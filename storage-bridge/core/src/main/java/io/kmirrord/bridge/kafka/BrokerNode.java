@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka;
 
+import io.kmirrord.bridge.link.Feature;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Response;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BrokerNode implements HelloState {
     private final BrokerLine line;
+    private final Set<Feature> unavailable;
     private final FenceView fences = new FenceView();
     private final TransactionHook transactions = new TransactionHook(fences);
     private final DiskSpace disks = new DiskSpace();
@@ -36,8 +38,28 @@ public final class BrokerNode implements HelloState {
     private volatile TruncationQueries.@Nullable Service truncationService;
     private volatile MovableClients movable = MovableClients.ALL;
 
-    public BrokerNode(BrokerLine line) {
+    public BrokerNode(BrokerLine line, Set<Feature> unavailable) {
         this.line = line;
+        this.unavailable = Set.copyOf(unavailable);
+    }
+
+    /** Returns the features that did not link. */
+    public Set<Feature> unavailable() {
+        return unavailable;
+    }
+
+    /**
+     * Rejects the use of a feature that did not link.
+     *
+     * @throws BridgeException {@link ErrorCode#UNSUPPORTED_BROKER}
+     */
+    public void require(Feature feature) throws BridgeException {
+        if (unavailable.contains(feature)) {
+            throw new BridgeException(
+                    ErrorCode.UNSUPPORTED_BROKER,
+                    "the storage bridge of node " + nodeId() + " lacks the feature '" + feature.label()
+                            + "'; install a bridge that supports this broker fully (check with: java -jar storage-bridge.jar check LIBS_DIR)");
+        }
     }
 
     public BrokerLine line() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka;
 
+import io.kmirrord.bridge.link.Hook;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -59,6 +60,7 @@ final class FenceBarrier {
             try {
                 pass.run();
             } catch (RuntimeException e) {
+                HookFailures.count(Hook.METADATA);
                 LOG.error("failed to apply a new fence to a partition", e);
             }
         }

@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.kafka;
 
 import io.kmirrord.bridge.kafka.rpo.DelayedResponse;
+import io.kmirrord.bridge.link.Hook;
 import io.kmirrord.bridge.wire.Phase;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -58,7 +59,7 @@ final class Gate {
             try {
                 rejected.note(log.topicPartition(), records);
             } catch (Throwable t) {
-                return undecided(log, t);
+                return undecided(Hook.APPEND, log, t);
             }
         }
         return verdict;
@@ -81,7 +82,7 @@ final class Gate {
         try {
             return decide(log, leaderEpoch, origin, part);
         } catch (Throwable t) {
-            return undecided(log, t);
+            return undecided(Hook.APPEND, log, t);
         }
     }
 
@@ -93,7 +94,7 @@ final class Gate {
                     ? null
                     : new NotEnoughReplicasException(refusals.refused(partition.topic(), LATE_WRITE, reason));
         } catch (Throwable t) {
-            return undecided(log, t);
+            return undecided(Hook.APPEND, log, t);
         }
     }
 
@@ -113,12 +114,13 @@ final class Gate {
                     : new NotEnoughReplicasException(
                             refusals.refused(log.topicPartition().topic(), "a produce request", reason));
         } catch (Throwable t) {
-            return undecided(log, t);
+            return undecided(Hook.APPEND, log, t);
         }
     }
 
-    private RuntimeException undecided(UnifiedLog log, Throwable failure) {
+    private RuntimeException undecided(Hook hook, UnifiedLog log, Throwable failure) {
         try {
+            HookFailures.count(hook);
             LOG.error("{}: rejected a write because the fence check failed", log.topicPartition(), failure);
         } catch (Throwable t) {
             return undecided; // without memory there is no line in the log
@@ -168,7 +170,7 @@ final class Gate {
             String reason = FenceText.refusal(partition.topic(), part.fence());
             return new PolicyViolationException(refusals.refused(partition.topic(), "a DeleteRecords request", reason));
         } catch (Throwable t) {
-            return undecided(log, t);
+            return undecided(Hook.LOG_START, log, t);
         }
     }
 
@@ -177,6 +179,7 @@ final class Gate {
             resets.ensure(log, leaderEpoch, part);
             return null;
         } catch (Throwable t) {
+            HookFailures.count(Hook.APPEND);
             LOG.error("{}: failed to remove the producer state of the mirrored records", log.topicPartition(), t);
             if (origin != AppendOrigin.CLIENT) {
                 return null; // a marker matches no batch; refusing it would make its coordinator spin

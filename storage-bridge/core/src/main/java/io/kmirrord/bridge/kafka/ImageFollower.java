@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka;
 
+import io.kmirrord.bridge.link.Hook;
 import io.kmirrord.bridge.wire.Response;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,6 +97,7 @@ final class ImageFollower {
             try {
                 listener.onImage(delta, image);
             } catch (RuntimeException e) {
+                HookFailures.count(Hook.METADATA);
                 LOG.error("a listener of the metadata log failed at offset {}", image.offset(), e);
             }
         }

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import io.kmirrord.bridge.link.Hook;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongPredicate;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.TransactionResult;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import scala.Function3;
@@ -23,7 +24,8 @@ import scala.runtime.BoxedUnit;
  * evidence to the contrary.
  */
 final class MovedCommits {
-    static final int MAX_LOCAL_PRODUCERS = 10_000;
+    /** A prime, because brokers take producer ids in blocks of 1,000. */
+    static final int MAX_LOCAL_PRODUCERS = 10_007;
 
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.fence");
 
@@ -33,8 +35,15 @@ final class MovedCommits {
     private final FenceView fences;
     private final LongPredicate stillMirrored;
 
-    /** The hash of the transactional id by producer id, least recently used first. A client chooses the length of the id. */
-    private final Map<Long, Integer> local = new LinkedHashMap<>(16, 0.75f, true);
+    /** Has only the hash of the transactional id, because a client chooses its length. */
+    private record Producer(long id, int idHash) {
+        int slot() {
+            return Math.floorMod(id, MAX_LOCAL_PRODUCERS);
+        }
+    }
+
+    /** The last producer of each slot that committed here. Every commit can write to it, so it has no lock. */
+    private final AtomicReferenceArray<@Nullable Producer> local = new AtomicReferenceArray<>(MAX_LOCAL_PRODUCERS);
 
     /** @param stillMirrored whether a producer id is known to write to a partition that is still fenced */
     MovedCommits(FenceView fences, LongPredicate stillMirrored) {
@@ -47,7 +56,7 @@ final class MovedCommits {
      * before the first mirror also has an id outside this cluster's range.
      */
     Function3<Errors, Object, Object, BoxedUnit> responder(
-            String transactionalId,
+            @Nullable String transactionalId,
             long producerId,
             TransactionResult result,
             Function3<Errors, Object, Object, BoxedUnit> callback) {
@@ -55,38 +64,29 @@ final class MovedCommits {
                 || (producerId >= FIRST_RESERVED_ID && !fences.isFromElsewhere(producerId))) {
             return callback;
         }
-        int idHash = transactionalId.hashCode();
+        Producer producer = new Producer(producerId, Objects.hashCode(transactionalId));
         return (error, id, epoch) -> {
             if (error == Errors.NONE) {
-                rememberLocal(producerId, idHash);
+                local.set(producer.slot(), producer);
             }
-            boolean moved = error == Errors.INVALID_PRODUCER_ID_MAPPING && hasMoved(producerId, idHash);
+            boolean moved = error == Errors.INVALID_PRODUCER_ID_MAPPING && hasMoved(producer);
             return callback.apply(moved ? Errors.PRODUCER_FENCED : error, id, epoch);
         };
     }
 
     /** Before its topics stop, the transaction can still be committed on the source, so the application must not give it up. */
-    private boolean hasMoved(long producerId, int idHash) {
+    private boolean hasMoved(Producer producer) {
+        long producerId = producer.id();
         try {
             return fences.isFromElsewhere(producerId)
                     && fences.anyOpened()
-                    && !isLocal(producerId, idHash)
+                    && !producer.equals(local.get(producer.slot()))
                     && !stillMirrored.test(producerId);
         } catch (RuntimeException e) {
             // The callback runs outside the guard of the hooks, and the client must get a response.
+            HookFailures.count(Hook.END_TRANSACTION);
             LOG.error("cannot look up producer id {}; its commit gets Kafka's own error", producerId, e);
             return false;
         }
-    }
-
-    private synchronized void rememberLocal(long producerId, int idHash) {
-        local.put(producerId, idHash);
-        if (local.size() > MAX_LOCAL_PRODUCERS) {
-            local.remove(local.keySet().iterator().next());
-        }
-    }
-
-    private synchronized boolean isLocal(long producerId, int idHash) {
-        return Objects.equals(local.get(producerId), idHash);
     }
 }

@@ -12,14 +12,20 @@ import java.util.regex.Pattern;
  * @param descriptor pattern of the whole descriptor; a pattern, since argument types move between packages
  * @param field true for a field
  */
-public record DeclaredMember(String owner, String name, Pattern descriptor, boolean field) {
+public record DeclaredMember(String owner, String name, Pattern descriptor, boolean field, Feature feature) {
 
     public static DeclaredMember method(String className, String name, String descriptorPattern) {
-        return new DeclaredMember(className.replace('.', '/'), name, Pattern.compile(descriptorPattern), false);
+        return new DeclaredMember(
+                className.replace('.', '/'), name, Pattern.compile(descriptorPattern), false, Feature.CORE);
     }
 
     public static DeclaredMember field(String className, String name, String typePattern) {
-        return new DeclaredMember(className.replace('.', '/'), name, Pattern.compile(typePattern), true);
+        return new DeclaredMember(className.replace('.', '/'), name, Pattern.compile(typePattern), true, Feature.CORE);
+    }
+
+    /** Returns this member as one that only a feature needs. */
+    public DeclaredMember of(Feature user) {
+        return new DeclaredMember(owner, name, descriptor, field, user);
     }
 
     boolean isConstructor() {

@@ -3,13 +3,16 @@ package io.kmirrord.bridge.link;
 
 import java.io.IOException;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * The one check, all or nothing, made before a hook is woven in (hazards.md#unsupported-broker). What is checked is
+ * The one check, by {@link Feature}, made before a hook is woven in (hazards.md#unsupported-broker). What is checked is
  * read from the bridge's own class files, so that no list can fall behind the code; hook points and reflective members,
  * which no class file shows, are handed in.
  */
@@ -43,17 +46,32 @@ public final class LinkCheck {
                     + (forced.isEmpty()
                             ? ". For a vendor build of one of them, add the JVM option -D" + Adapter.PROPERTY + "=LINE"
                             : " (adapter set to '" + forced + "')");
-            return new LinkReport(version, null, 0, List.of(problem));
+            return new LinkReport(version, null, 0, List.of(problem), Map.of());
         }
         Set<Reference> references = references(adapter.get());
-        List<String> missing = new LinkChecker(broker).missing(references, declared);
-        return new LinkReport(version, adapter.get(), references.size() + declared.size(), missing);
-    }
-
-    /** Returns why a broker lacks a member that the bridge can work without; empty if it has it. */
-    public static Optional<String> problem(ClassBytes broker, DeclaredMember member) throws IOException {
-        return new LinkChecker(broker)
-                .missing(List.of(), List.of(member)).stream().findFirst();
+        LinkChecker checker = new LinkChecker(broker);
+        Map<Feature, List<String>> missing = new EnumMap<>(Feature.class);
+        for (Feature feature : Feature.values()) {
+            try {
+                missing.put(
+                        feature,
+                        checker.missing(
+                                references.stream()
+                                        .filter(one -> Feature.of(one) == feature)
+                                        .toList(),
+                                declared.stream()
+                                        .filter(one -> one.feature() == feature)
+                                        .toList()));
+            } catch (IOException | RuntimeException e) {
+                if (feature == Feature.CORE) {
+                    throw e;
+                }
+                missing.put(feature, List.of("a class cannot be read: " + e));
+            }
+        }
+        List<String> problems = Objects.requireNonNull(missing.remove(Feature.CORE));
+        missing.values().removeIf(List::isEmpty);
+        return new LinkReport(version, adapter.get(), references.size() + declared.size(), problems, missing);
     }
 
     /** Returns what the class files of the bridge, with one adapter, refer to in a broker. */

@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.link;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -11,12 +12,18 @@ import org.jspecify.annotations.Nullable;
  * @param brokerVersion as the broker's jars name it
  * @param adapter the adapter that fits the version, null if none does
  * @param checked number of classes and members looked up
- * @param problems every missing member, or why there is no adapter; empty when linked
+ * @param problems every missing member of {@link Feature#CORE}, or why there is no adapter; empty when linked
+ * @param unavailable the missing members of each other feature that has any
  */
-public record LinkReport(String brokerVersion, @Nullable Adapter adapter, int checked, List<String> problems) {
-
+public record LinkReport(
+        String brokerVersion,
+        @Nullable Adapter adapter,
+        int checked,
+        List<String> problems,
+        Map<Feature, List<String>> unavailable) {
     public LinkReport {
         problems = List.copyOf(problems);
+        unavailable = Map.copyOf(unavailable);
     }
 
     public boolean linked() {

@@ -52,6 +52,7 @@ final class AuditLog {
                 || request instanceof Request.Describe
                 || request instanceof Request.DescribeHolds
                 || request instanceof Request.DescribeMove
+                || request instanceof Request.DescribeBridge
                 || request instanceof Request.DescribeStop
                 || request instanceof Request.DescribeRpoLimits
                 || (request instanceof Request.PutRpoTimes times

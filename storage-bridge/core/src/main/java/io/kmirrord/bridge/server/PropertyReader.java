@@ -12,13 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Reads typed values out of properties and collects what is wrong with them. Confined to one thread. */
-final class PropertyReader {
+public final class PropertyReader {
     private final Map<String, String> properties;
     private final List<String> problems = new ArrayList<>();
 
-    PropertyReader(Map<String, String> properties) {
+    public PropertyReader(Map<String, String> properties) {
         this.properties = properties;
     }
 
@@ -26,7 +27,7 @@ final class PropertyReader {
         problems.add(problem);
     }
 
-    void throwProblems() {
+    public void throwProblems() {
         if (!problems.isEmpty()) {
             throw new ServerConfigException(problems);
         }
@@ -42,7 +43,28 @@ final class PropertyReader {
         }
     }
 
-    long number(String key, long byDefault, long min, long max) {
+    /** Returns what {@code parser} makes of a value; if it throws {@link IllegalArgumentException}, the default. */
+    public <T> T parsed(String key, T byDefault, Function<String, T> parser) {
+        String text = properties.get(key);
+        try {
+            return text == null ? byDefault : parser.apply(text.strip());
+        } catch (IllegalArgumentException e) {
+            problem(String.valueOf(e.getMessage()));
+            return byDefault;
+        }
+    }
+
+    /** Returns a boolean in any case; false if it is absent or invalid. */
+    public boolean flag(String key) {
+        String text = properties.getOrDefault(key, "false").strip();
+        if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
+            problem(key + " '" + text + "'; accepted: true or false");
+        }
+        return Boolean.parseBoolean(text);
+    }
+
+    /** Returns a number in a range with both ends included; the default if it is absent or invalid. */
+    public long number(String key, long byDefault, long min, long max) {
         String text = properties.get(key);
         if (text == null) {
             return byDefault;

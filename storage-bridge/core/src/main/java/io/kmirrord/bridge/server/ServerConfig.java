@@ -63,7 +63,11 @@ public record ServerConfig(
      *     and unknown keys with the nearest known one
      */
     public static ServerConfig parse(Map<String, String> properties, Set<String> otherKeys) {
-        PropertyReader settings = new PropertyReader(properties);
+        return parse(new PropertyReader(properties), otherKeys);
+    }
+
+    /** As {@link #parse(Map, Set)}; also throws the problems that the reader has already found in the other keys. */
+    public static ServerConfig parse(PropertyReader settings, Set<String> otherKeys) {
         settings.refuseUnknown(KEYS, otherKeys);
         long bufferMemory = settings.number("buffer.memory.bytes", 64L << 20, 64L << 10, 1L << 40);
         long maxFrame = settings.number("max.frame.bytes", Math.min(32L << 20, bufferMemory), 64L << 10, 1L << 30);

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.ClassVisitor;
@@ -24,13 +25,13 @@ final class HookWeaverTest {
     private static final ClassLoader LOADER = HookWeaverTest.class.getClassLoader();
     private static final String GENERATED = "other/agent/Generated";
 
-    private final Installation installation = new Installation(new LinkReport("4.4.0", null, 0, List.of()));
+    private final Installation installation = new Installation(new LinkReport("4.4.0", null, 0, List.of(), Map.of()));
 
     @Test
     void everyClassIsWovenAfterAnotherAgentAddedAnInterfaceWithoutAClassFile() throws Exception {
         ClassFileTransformer weaver = weaver();
         for (String name :
-                HookPoint.REQUIRED.stream().map(HookPoint::className).distinct().toList()) {
+                HookPoint.ALL.stream().map(HookPoint::className).distinct().toList()) {
             byte[] woven = weaver.transform(
                     LOADER.getUnnamedModule(), LOADER, name.replace('.', '/'), null, null, withInterface(name));
 
@@ -52,7 +53,7 @@ final class HookWeaverTest {
                     case "getAllLoadedClasses" -> new Class<?>[0];
                     default -> method.getReturnType() == boolean.class ? true : null;
                 });
-        HookWeaver.install(instrumentation, HookPoint.REQUIRED, installation);
+        HookWeaver.install(instrumentation, HookPoint.ALL, installation);
         return added.get(0);
     }
 

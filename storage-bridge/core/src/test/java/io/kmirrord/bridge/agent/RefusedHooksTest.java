@@ -4,10 +4,14 @@ package io.kmirrord.bridge.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.link.ClassBytes;
+import io.kmirrord.bridge.link.Feature;
+import io.kmirrord.bridge.link.LinkCheck;
 import io.kmirrord.bridge.link.LinkReport;
+import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +19,7 @@ import org.junit.jupiter.api.Test;
 final class RefusedHooksTest {
     private static final String CHANGED = "class redefinition failed: attempted to change the schema";
 
-    private final Installation installation = new Installation(new LinkReport("4.4.0", null, 0, List.of()));
+    private final Installation installation = new Installation(new LinkReport("4.4.0", null, 0, List.of(), Map.of()));
 
     /** As beside an agent that changes the shape of a class when it is loaded, but not later. */
     private static Instrumentation refusing(Class<?>... loaded) {
@@ -36,23 +40,24 @@ final class RefusedHooksTest {
     }
 
     @Test
-    void optionalHooksThatCannotBeReadOrWovenAreWarnings() {
+    void optionalHooksThatCannotBeReadOrWovenAreWarnings() throws IOException {
         ClassLoader loader = RefusedHooksTest.class.getClassLoader();
-        OptionalHooks unwoven = new OptionalHooks(ClassBytes.ofLoader(loader), installation.report());
-        assertThat(unwoven.warnings()).isEmpty();
-        unwoven.install(refusing(), loader);
-        assertThat(unwoven.warnings())
+        assertThat(OptionalHooks.warnings(OptionalHooks.install(refusing(), loader, installation.report())))
                 .anyMatch(text -> text.contains("AbstractFetcherManager") && text.contains(CHANGED));
-
-        OptionalHooks unreadable = new OptionalHooks(path -> new byte[3], installation.report());
-        unreadable.install(refusing(), loader);
-        assertThat(unreadable.warnings()).hasSameSizeAs(HookPoint.OPTIONAL);
+        ClassBytes classes = ClassBytes.ofLoader(loader);
+        LinkReport unreadable = new LinkCheck(classes, List.of())
+                .run(
+                        path -> path.contains("RLMCopyTask") ? new byte[3] : classes.read(path),
+                        "",
+                        HookPoint.ALL.stream().map(HookPoint::member).toList());
+        assertThat(unreadable.linked()).isTrue();
+        assertThat(unreadable.unavailable()).containsOnlyKeys(Feature.TIERED_STORAGE);
     }
 
     @Test
     void onlyAMissingMemberIsBlamedOnTheKafkaVersion() {
         installation.failed("kafka.cluster.Partition", new IllegalStateException(CHANGED));
-        Installation unlinked = new Installation(new LinkReport("4.9.0", null, 0, List.of("no adapter")));
+        Installation unlinked = new Installation(new LinkReport("4.9.0", null, 0, List.of("no adapter"), Map.of()));
 
         assertThat(installation.explanation())
                 .contains("another Java agent", "kafka.cluster.Partition", CHANGED)

@@ -91,6 +91,9 @@ final class StartGuardTest {
                 .isTrue();
         assertThat(OperationSettings.fencesRequired(Map.of())).isFalse();
         assertThatThrownBy(() -> OperationSettings.of(Map.of("fences.required", "yes")))
-                .hasMessage("fences.required=yes; accepted: true or false");
+                .hasMessageEndingWith("fences.required 'yes'; accepted: true or false");
+        assertThat(OperationSettings.fencesRequired(Map.of("fences.required", "True ")))
+                .isTrue();
+        assertThat(OperationSettings.of(Map.of("fences.required", "FALSE"))).isEqualTo(OperationSettings.DEFAULT);
     }
 }

@@ -4,9 +4,11 @@ package io.kmirrord.bridge.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.wire.Fence;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -105,6 +107,15 @@ final class MovedCommitsTest {
         require(MOVED, TransactionResult.COMMIT, UNKNOWN, UNKNOWN);
         transactionalId = "of-the-source";
         require(MOVED, TransactionResult.COMMIT, UNKNOWN, Errors.PRODUCER_FENCED);
+    }
+
+    @Test
+    void aCommitWaitsForNoOtherThread() {
+        synchronized (commits) {
+            assertThat(CompletableFuture.runAsync(
+                            () -> require(MOVED, TransactionResult.COMMIT, Errors.NONE, Errors.NONE)))
+                    .succeedsWithin(Duration.ofSeconds(30));
+        }
     }
 
     @Test

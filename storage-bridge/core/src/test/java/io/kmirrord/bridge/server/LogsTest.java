@@ -146,6 +146,7 @@ class LogsTest {
                 Request.ValidateTopic.class,
                 Request.DescribeHolds.class,
                 Request.DescribeMove.class,
+                Request.DescribeBridge.class,
                 Request.DescribeCleanerLimits.class,
                 Request.DescribeRpoLimits.class,
                 Request.ProduceTimes.class);
@@ -179,6 +180,7 @@ class LogsTest {
                 new Request.PutHold(List.of(), Hold.UNREADABLE, List.of(), false),
                 new Request.DescribeHolds(List.of()),
                 new Request.DescribeMove(),
+                new Request.DescribeBridge(),
                 new Request.CheckTruncations(List.of()),
                 new Request.DistrustReplicas(ref, partition.truncatedTo(0), 0, List.of(2), true),
                 new Request.DescribeStop(partition, 0, 0),

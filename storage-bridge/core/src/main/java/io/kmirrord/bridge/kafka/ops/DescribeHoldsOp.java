@@ -5,6 +5,7 @@ import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.bridge.kafka.BrokerNode;
 import io.kmirrord.bridge.kafka.StuckHighWatermark;
 import io.kmirrord.bridge.kafka.TransactionHook;
+import io.kmirrord.bridge.link.Feature;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
@@ -42,6 +43,7 @@ record DescribeHoldsOp(BrokerNode node) {
             TopicImage topic = node.fences().topics().getTopic(TopicRules.uuid(topicId));
             Hold hold = holds.get(topicId);
             if (topic != null && hold != null && hold.isPending()) {
+                node.require(Feature.SWITCHOVER);
                 names.add(topic.name());
                 topic.partitions()
                         .forEach((number, partition) -> unsettled(

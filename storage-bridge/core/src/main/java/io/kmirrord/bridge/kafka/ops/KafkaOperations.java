@@ -3,7 +3,9 @@ package io.kmirrord.bridge.kafka.ops;
 
 import io.kmirrord.bridge.kafka.BrokerNode;
 import io.kmirrord.bridge.kafka.ControllerMembers;
+import io.kmirrord.bridge.kafka.TieredMirrors;
 import io.kmirrord.bridge.kafka.rpo.RpoLeaders;
+import io.kmirrord.bridge.link.Feature;
 import io.kmirrord.bridge.server.BridgeOperations;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
@@ -104,6 +106,7 @@ public final class KafkaOperations implements BridgeOperations {
             return new RpoLeaders(node.fences().rpo(), node.fences().topics(), node.replicaManager())
                     .describe(viewOffset);
         });
+        on(map, Request.DescribeBridge.class, request -> new DescribeBridgeOp(node).describe());
         ProduceTimesOp produceTimes = new ProduceTimesOp();
         on(map, Request.ProduceTimes.class, request -> produceTimes.read());
         addController(map);
@@ -147,7 +150,23 @@ public final class KafkaOperations implements BridgeOperations {
         if (request instanceof Request.CheckControllers check) {
             return controllers.check(check);
         }
+        node.require(featureOf(request));
         return request.isForController() ? controllers.askActive(request) : carryOut(request);
+    }
+
+    /** Returns the feature that a request to the controller would start to use on the brokers. */
+    private static Feature featureOf(Request request) {
+        if (request instanceof Request.ValidateTopic validation) {
+            return featureOf(validation.creation());
+        }
+        if (request instanceof Request.CreateTopic creation && TieredMirrors.isTiered(creation.configs())) {
+            return Feature.TIERED_STORAGE;
+        }
+        return request instanceof Request.PutHold put
+                        && put.hold().isPending()
+                        && !put.topicIds().isEmpty()
+                ? Feature.SWITCHOVER
+                : Feature.CORE;
     }
 
     @Override

@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.kafka.ops;
 
 import io.kmirrord.bridge.kafka.MovableClients;
+import io.kmirrord.bridge.server.PropertyReader;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -52,49 +53,38 @@ public record OperationSettings(
 
     private static final long DEFAULT_FLOOR_BYTES = 10L << 30;
     private static final int DEFAULT_FLOOR_DIVISOR = 20;
-    private static final String ACCEPTED_FLOORS =
-            "; accepted: 0 or more bytes, 0% to 99% of the volume, or -1 for the default";
 
-    public OperationSettings {
-        if (diskFloorBytes < -1) {
-            throw new IllegalArgumentException(DISK_FLOOR_BYTES + "=" + diskFloorBytes + ACCEPTED_FLOORS);
-        }
-        if (metadataRecordsPerSecond < 1) {
-            throw new IllegalArgumentException(
-                    METADATA_RECORDS_PER_SECOND + "=" + metadataRecordsPerSecond + "; accepted: 1 or more");
-        }
+    /** Reads the {@link #KEYS}; an absent one has its default. Throws {@link IllegalArgumentException} with all problems. */
+    public static OperationSettings of(Map<String, String> properties) {
+        PropertyReader reader = new PropertyReader(properties);
+        OperationSettings settings = read(reader);
+        reader.throwProblems();
+        return settings;
     }
 
-    /** Reads the {@link #KEYS}; an absent one has its default. */
-    public static OperationSettings of(Map<String, String> properties) {
+    /** As {@link #of}, but leaves the problems in the reader. */
+    public static OperationSettings read(PropertyReader reader) {
         // Validated on a linked node too, so that a typo is found before the setting is needed.
-        boolean unused = fencesRequired(properties);
-        String floor = properties.getOrDefault(DISK_FLOOR_BYTES, "-1").trim();
-        if (!floor.matches("[-+]?\\d+|\\d{1,2}%")) {
-            throw new IllegalArgumentException(DISK_FLOOR_BYTES + "=" + floor + ACCEPTED_FLOORS);
-        }
+        boolean unused = reader.flag(FENCES_REQUIRED);
+        String floor = reader.parsed(DISK_FLOOR_BYTES, "-1", OperationSettings::validFloor);
         boolean percent = floor.endsWith("%");
         return new OperationSettings(
                 percent ? 0 : Long.parseLong(floor),
                 percent ? Integer.parseInt(floor.replace("%", "")) : 0,
-                Integer.parseInt(properties
-                        .getOrDefault(METADATA_RECORDS_PER_SECOND, Integer.toString(DEFAULT.metadataRecordsPerSecond()))
-                        .trim()),
-                AllowedTopics.parse(properties.getOrDefault(TOPICS_ALLOWED, "*")),
-                MovableClients.parse(properties.getOrDefault(MovableClients.KEY, "*")),
-                parseDelay(properties));
+                (int) reader.number(
+                        METADATA_RECORDS_PER_SECOND, DEFAULT.metadataRecordsPerSecond(), 1, Integer.MAX_VALUE),
+                reader.parsed(TOPICS_ALLOWED, DEFAULT.topics(), AllowedTopics::parse),
+                reader.parsed(MovableClients.KEY, DEFAULT.moves(), MovableClients::parse),
+                Duration.ofMillis(reader.number(
+                        CLEANUP_DELAY_MS, DEFAULT.cleanupDelay().toMillis(), 1_000, 999_999_999_999_999_999L)));
     }
 
-    private static Duration parseDelay(Map<String, String> properties) {
-        String text = properties
-                .getOrDefault(
-                        CLEANUP_DELAY_MS, Long.toString(DEFAULT.cleanupDelay().toMillis()))
-                .trim();
-        if (!text.matches("[1-9][0-9]{3,17}")) {
-            throw new IllegalArgumentException(
-                    CLEANUP_DELAY_MS + "=" + text + "; accepted: 1000 or more milliseconds, with at most 18 digits");
+    private static String validFloor(String text) {
+        if (text.matches("-1|\\d{1,2}%") || (text.matches("\\+?\\d{1,19}") && Long.parseUnsignedLong(text) >= 0)) {
+            return text;
         }
-        return Duration.ofMillis(Long.parseLong(text));
+        throw new IllegalArgumentException(DISK_FLOOR_BYTES + "=" + text
+                + "; accepted: 0 or more bytes, 0% to 99% of the volume, or -1 for the default");
     }
 
     /**
@@ -103,11 +93,10 @@ public record OperationSettings(
      * @throws IllegalArgumentException if the value is not a boolean
      */
     public static boolean fencesRequired(Map<String, String> properties) {
-        String value = properties.getOrDefault(FENCES_REQUIRED, "false").trim();
-        if (!value.equals("true") && !value.equals("false")) {
-            throw new IllegalArgumentException(FENCES_REQUIRED + "=" + value + "; accepted: true or false");
-        }
-        return value.equals("true");
+        PropertyReader reader = new PropertyReader(properties);
+        boolean required = reader.flag(FENCES_REQUIRED);
+        reader.throwProblems();
+        return required;
     }
 
     /** Returns the floor of a disk of this size in bytes. */

@@ -4,6 +4,7 @@ package io.kmirrord.bridge.kafka.ops;
 import io.kmirrord.bridge.kafka.BrokerMembers;
 import io.kmirrord.bridge.kafka.BrokerNode;
 import io.kmirrord.bridge.kafka.Uploads;
+import io.kmirrord.bridge.link.Feature;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Request;
@@ -50,7 +51,10 @@ final class TierGuard {
                 throw unknown(replica, "the broker has not loaded its remote log metadata yet");
             }
             return query.run(metadata, id);
-        } catch (RemoteStorageException | RuntimeException e) {
+        } catch (BridgeException e) {
+            throw e;
+        } catch (Exception e) {
+            // Not by name: the JVM would need RemoteStorageException to load this class, also without tiered storage.
             throw unknown(replica, "its remote log metadata cannot be read: " + e);
         }
     }
@@ -84,6 +88,7 @@ final class TierGuard {
         if (log.isEmpty() || !log.get().remoteLogEnabled()) {
             return;
         }
+        node.require(Feature.TIERED_STORAGE);
         PartitionSlot slot = replica.slot();
         synchronized (slot) {
             // The append itself rejects an expired token.
@@ -195,6 +200,7 @@ final class TierGuard {
 
         /** Returns the offset after everything that is uploaded or being uploaded. */
         private long checkAboveUploads(String operation, long offset) throws BridgeException {
+            node.require(Feature.TIERED_STORAGE);
             long uploaded = Math.max(started, BrokerMembers.uploadedEnd(log));
             uploaded = Math.max(uploaded, query(replica, log, TierGuard::uploadedEnd));
             long local = Uploads.localStart(log);

@@ -6,13 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.kmirrord.bridge.kafka.MovableClients;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.MirrorRef;
 import io.kmirrord.bridge.wire.Phase;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -119,21 +117,17 @@ final class RulesTest {
         assertThat(OperationSettings.of(Map.of("disk.floor.bytes", " 7 ")).floorOf(1L << 50))
                 .isEqualTo(7);
         assertThat(OperationSettings.of(Map.of())).isEqualTo(OperationSettings.DEFAULT);
-        assertThatThrownBy(() -> new OperationSettings(
-                        -2, 0, 1, AllowedTopics.parse("*"), MovableClients.ALL, Duration.ofDays(1)))
-                .hasMessageContaining("disk.floor.bytes=-2");
-        assertThatThrownBy(() -> new OperationSettings(
-                        0, 0, 0, AllowedTopics.parse("*"), MovableClients.ALL, Duration.ofDays(1)))
-                .hasMessageContaining("metadata.records.per.second=0");
-        assertThatThrownBy(() -> OperationSettings.of(Map.of("cleanup.delay.ms", "999")))
-                .hasMessageContaining("cleanup.delay.ms=999");
+        assertThatThrownBy(() -> OperationSettings.of(Map.of(
+                        "disk.floor.bytes", "-2", "metadata.records.per.second", "0", "cleanup.delay.ms", "999")))
+                .hasMessageContainingAll(
+                        "disk.floor.bytes=-2", "metadata.records.per.second '0'", "cleanup.delay.ms '999'");
     }
 
     @Test
     void theFloorCanBeAShareOfTheVolume() {
         assertThat(OperationSettings.of(Map.of("disk.floor.bytes", "10%")).floorOf(5_000_000_000L))
                 .isEqualTo(500_000_000L);
-        for (String invalid : List.of("100%", "-1%", "2.5%", "%", "1Gi")) {
+        for (String invalid : List.of("100%", "-1%", "2.5%", "%", "1Gi", "9999999999999999999")) {
             assertThatThrownBy(() -> OperationSettings.of(Map.of("disk.floor.bytes", invalid)))
                     .hasMessageContaining("disk.floor.bytes=" + invalid + "; accepted: 0 or more bytes, 0% to 99%");
         }
