@@ -11,11 +11,12 @@ import io.kmirrord.it.bridge.ops.BrokerMeters;
 import io.kmirrord.it.fixture.Leaders;
 import io.kmirrord.it.fixture.LogBytes;
 import io.kmirrord.it.fixture.Records;
-import io.kmirrord.it.fixture.RenamedFetcherMethod;
+import io.kmirrord.it.fixture.RenamedMembers;
 import io.kmirrord.it.fixture.Site;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.testkit.cluster.KafkaNode;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -129,7 +130,7 @@ final class IsolationIT {
     @Test
     @Order(4)
     void aBrokerWithoutTheFetcherHookFollowsAndLeads() throws Exception {
-        Path patch = RenamedFetcherMethod.write(CLUSTERS.dir());
+        Path patch = RenamedMembers.write(CLUSTERS.dir(), Versions.DEFAULT, "getFetcherId");
         broker(3).reconfigure(options -> options.patch(patch)).start();
         awaitEqual(1, 2, 3);
         assertThat(Files.readAllLines(broker(3).logFile()))

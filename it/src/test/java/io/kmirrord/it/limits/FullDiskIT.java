@@ -16,11 +16,13 @@ import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -30,8 +32,10 @@ import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -127,6 +131,17 @@ final class FullDiskIT {
 
         write(moved, 2 * FLOOR);
         await(() -> describe().contains("disk.floor.bytes stops replication"));
+        answer(fixture.destinationOffsets()
+                .admin()
+                .electLeaders(ElectionType.PREFERRED, Set.copyOf(moved))
+                .partitions());
+        await(() ->
+                moved.stream().allMatch(one -> fixture.destinationLeader(one).id() == 1));
+        // Long enough for the former leader's grant to expire, unless it is renewed.
+        Awaitility.await()
+                .during(Duration.ofSeconds(20))
+                .atMost(LONG)
+                .untilAsserted(() -> assertThat(bytesOn(1, moved)).isLessThanOrEqualTo(2 * ROOM));
         throttle(Long.MAX_VALUE);
 
         awaitInSync(moved, 3);
@@ -157,6 +172,15 @@ final class FullDiskIT {
         awaitInSync(followed, 2);
         reassign(followed, List.of(1, 2, SMALL));
         awaitInSync(followed, 3);
+    }
+
+    private static long bytesOn(int broker, List<TopicPartition> partitions) {
+        Path dir = fixture.destination().node(broker).logDirs().get(0);
+        return partitions.stream()
+                .mapToLong(one -> dir.resolve(one + "/" + "0".repeat(20) + ".log")
+                        .toFile()
+                        .length())
+                .sum();
     }
 
     private static void throttle(long bytesPerSecond) {

@@ -3,10 +3,11 @@ package io.kmirrord.it.bridge.hooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.it.fixture.RenamedFetcherMethod;
+import io.kmirrord.it.fixture.RenamedMembers;
 import io.kmirrord.it.fixture.ToolRun;
 import io.kmirrord.testkit.cluster.KafkaClassPath;
 import io.kmirrord.testkit.cluster.KafkaVersion;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.mirror.BridgeJar;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -48,6 +49,7 @@ final class OfflineCheckIT {
         assertThat(run.out())
                 .contains("broker:  " + version)
                 .contains("linked:  yes")
+                .contains("APPEND: UnifiedLog.appendAsLeader", "ProducerStateManager.producers", "kmirrord/disk/*")
                 .doesNotContain("untested", "optional hook");
         assertThat(run.out().contains("warning: KAFKA-20979"))
                 .as("releases that lose records")
@@ -58,12 +60,35 @@ final class OfflineCheckIT {
     @Test
     void aMissingOptionalHookIsOnlyAWarning() throws Exception {
         copyJars("4.4.0");
-        RenamedFetcherMethod.write(libs);
+        RenamedMembers.write(libs, Versions.DEFAULT, "getFetcherId");
         ToolRun run = check("check", libs.toString());
         assertThat(run.exitCode()).as(run.toString()).isZero();
         assertThat(run.out())
                 .containsOnlyOnce("warning: an optional hook is unavailable")
                 .contains("getFetcherId", "linked:  yes");
+    }
+
+    @Test
+    void eachFeatureLinksSeparately() throws Exception {
+        copyJars("4.4.0");
+        RenamedMembers.write(
+                libs,
+                Versions.DEFAULT,
+                "copyLogSegment",
+                "remoteLogMetadataManagerPlugin",
+                "listRemoteLogSegments",
+                "handleListTransactions");
+        ToolRun run = check("check", libs.toString());
+        assertThat(run.exitCode()).as(run.toString()).isZero();
+        assertThat(run.out().lines().filter(line -> line.startsWith("warning:")))
+                .satisfiesExactly(
+                        line -> assertThat(line)
+                                .contains(
+                                        "'tiered storage'",
+                                        "copyLogSegment",
+                                        "remoteLogMetadataManagerPlugin",
+                                        "listRemoteLogSegments"),
+                        line -> assertThat(line).contains("'switchover'", "handleListTransactions"));
     }
 
     @Test

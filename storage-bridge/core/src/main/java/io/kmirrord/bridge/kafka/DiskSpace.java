@@ -69,7 +69,7 @@ public final class DiskSpace {
     /** Returns whether an append of this broker fits. If so, the caller must {@link #release} its bytes after the write. */
     public boolean reserve(String logDir, long bytes) {
         reserved.addAndGet(bytes);
-        if (fits(logDir, bytes)) {
+        if (fits(logDir)) {
             return true;
         }
         release(bytes);
@@ -87,22 +87,20 @@ public final class DiskSpace {
         grants.put(grantee, new Claim(needed, System.nanoTime()));
         long spare = Math.min(MAX_SPARE_BYTES, Math.max(0, measure(logDir).room() - claimed(logDir)) / SPARE_DIVISOR);
         grants.put(grantee, new Claim(needed + spare, System.nanoTime()));
-        if (fits(logDir, needed)) {
+        if (fits(logDir)) {
             return query.neededBytes() + spare;
         }
         grants.put(grantee, new Claim(query.unfetchedBytes(), System.nanoTime()));
         return -1;
     }
 
-    /** Returns whether all claims fit; otherwise notes the rejection of the caller's bytes. */
-    private boolean fits(String logDir, long bytes) {
+    /** Returns whether all claims fit; otherwise notes their sum. */
+    private boolean fits(String logDir) {
         long claimed = claimed(logDir);
         if (volume(logDir).room() >= claimed + AMPLE_BYTES || measure(logDir).room() >= claimed) {
             return true;
         }
-        if (bytes > 0) {
-            rejected.put(logDir, new Claim(bytes, System.nanoTime()));
-        }
+        rejected.put(logDir, new Claim(Math.max(1, claimed), System.nanoTime()));
         return false;
     }
 
@@ -128,7 +126,7 @@ public final class DiskSpace {
         });
     }
 
-    /** Returns whether an append would be rejected: any, or one as large as the last that was. */
+    /** Returns whether an append would be rejected: any, or the last that was, beside the same other claims. */
     public boolean isLow(String logDir) {
         Claim last = rejected.get(logDir);
         long bytes = last != null && System.nanoTime() - last.atNanos() < REJECTED_NANOS ? last.bytes() : 1;

@@ -36,6 +36,7 @@ final class DiskSpaceTest {
     void roomIsGrantedOnceAmongAllLeadersAndDirectoriesOfAVolume() {
         assertThat(space.grant(".", new DiskQuery(1, DIRECTORY, 0, most))).isGreaterThanOrEqualTo(most);
         assertThat(space.grant(".", new DiskQuery(2, DIRECTORY, 0, most))).isNegative();
+        assertThat(space.isLow(".")).isTrue();
         assertThat(space.grant("src", new DiskQuery(1, new Uuid(3, 4), 0, most)))
                 .isNegative();
         assertThat(space.reserve(".", most)).isFalse();

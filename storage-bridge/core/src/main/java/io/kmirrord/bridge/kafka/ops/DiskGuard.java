@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import kafka.cluster.Partition;
 import kafka.server.ReplicaManager;
 import org.apache.kafka.common.Node;
@@ -32,6 +33,7 @@ import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.storage.internals.log.LogOffsetMetadata;
 import org.apache.kafka.storage.internals.log.LogSegment;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
+import org.jspecify.annotations.Nullable;
 import scala.Option;
 
 /**
@@ -114,7 +116,7 @@ final class DiskGuard implements ImageListener {
                 System::nanoTime);
     }
 
-    /** Returns the bytes between a follower's last fetch and the log end; the whole log if it has not fetched from this leader. */
+    /** Returns an upper bound of the bytes between a follower's last fetch and the log end. */
     private long lagBytes(TopicIdPartition id, int broker) {
         ReplicaManager replicas = node.replicaManagerOrNull();
         TopicImage topic = node.fences().topics().getTopic(TopicRules.uuid(id.topicId()));
@@ -122,7 +124,8 @@ final class DiskGuard implements ImageListener {
                 ? Option.empty()
                 : replicas.onlinePartition(new TopicPartition(topic.name(), id.partition()));
         if (partition.isEmpty() || !partition.get().isLeader()) {
-            return 0;
+            // The next leader does not know what this one appended.
+            return topic != null && isCatchingUp(topic.partitions().get(id.partition()), broker) ? Long.MAX_VALUE : 0;
         }
         Option<UnifiedLog> log = partition.get().log();
         Option<org.apache.kafka.server.replica.Replica> follower =
@@ -145,6 +148,12 @@ final class DiskGuard implements ImageListener {
                         .mapToLong(LogSegment::size)
                         .sum();
         return bytes - Math.max(0, fetched.relativePositionInSegment);
+    }
+
+    private static boolean isCatchingUp(@Nullable PartitionRegistration partition, int broker) {
+        return partition != null
+                && IntStream.of(partition.replicas).anyMatch(id -> id == broker)
+                && IntStream.of(partition.isr).noneMatch(id -> id == broker);
     }
 
     /** Kafka publishes an image at least twice a second. */

@@ -70,7 +70,7 @@ final class FollowerGrant {
     private long grantNanos;
     private @Nullable Future<List<String>> response;
 
-    /** @param lagBytes of the follower in a partition; 0 if this broker does not lead it */
+    /** @param lagBytes an upper bound of the follower's lag in a partition */
     FollowerGrant(int broker, Follower follower, ToLongFunction<TopicIdPartition> lagBytes, LongSupplier nanos) {
         this.broker = broker;
         this.follower = follower;
