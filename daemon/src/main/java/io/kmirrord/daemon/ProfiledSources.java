@@ -37,6 +37,7 @@ record ProfiledSources(SourceProfiles profiles, AllowedAddresses addresses, Nett
                         Duration.ofMillis(settings.connectTimeoutMs()),
                         Duration.ofMillis(settings.requestTimeoutMs()),
                         defaults.apiTimeout())
+                .withIdleTimeout(profile.idleTimeout())
                 .withSecurity(profile.login())
                 .withClusterId(clusterId);
         return SourceConnection.of(

@@ -61,6 +61,15 @@ public interface WireClient extends AutoCloseable {
      */
     Optional<PartitionLeader> leader(TopicPartition partition);
 
+    /**
+     * Completes when any broker responds on a new connection, even by rejecting TLS. It makes no SASL attempt, so it cannot lock an
+     * account, and does not learn the cluster id.
+     */
+    CompletableFuture<Void> probe();
+
+    /** Returns how many established connections have timed out. After a rise, other clients' connections to the cluster are suspect. */
+    long timeouts();
+
     /** Cluster id of the first metadata answer. */
     Optional<String> clusterId();
 

@@ -39,6 +39,9 @@ public record WireConfig(
         RandomGenerator random,
         @Nullable String clusterId) {
 
+    /** Below the three to six minutes after which cloud load balancers and NAT gateways silently drop an idle connection. */
+    public static final Duration DEFAULT_IDLE = Duration.ofMinutes(2);
+
     public WireConfig {
         bootstrap = List.copyOf(bootstrap);
         if (bootstrap.isEmpty()) {
@@ -50,7 +53,7 @@ public record WireConfig(
     }
 
     /**
-     * PLAINTEXT with the defaults: connect 10 s, request 30 s, API 60 s, back-off 100 ms to 3 s, idle 9 min, frames to
+     * PLAINTEXT with the defaults: connect 10 s, request 30 s, API 60 s, back-off 100 ms to 3 s, idle 2 min, frames to
      * 256 MiB.
      */
     public static WireConfig of(List<Endpoint> bootstrap, String clientId, RandomGenerator random) {
@@ -62,7 +65,7 @@ public record WireConfig(
                 Duration.ofSeconds(30),
                 Duration.ofSeconds(60),
                 new Backoff(Duration.ofMillis(100), Duration.ofSeconds(3)),
-                Duration.ofMinutes(9),
+                DEFAULT_IDLE,
                 256 << 20,
                 ChannelSecurity.plaintext(),
                 HostResolver.jvm(),
@@ -76,6 +79,23 @@ public record WireConfig(
 
     public WireConfig withTimeouts(Duration connect, Duration request, Duration api) {
         return with(addressMap, connect, request, api, security, clusterId);
+    }
+
+    public WireConfig withIdleTimeout(Duration idle) {
+        return new WireConfig(
+                bootstrap,
+                clientId,
+                addressMap,
+                connectTimeout,
+                requestTimeout,
+                apiTimeout,
+                backoff,
+                idle,
+                maxFrameBytes,
+                security,
+                resolver,
+                random,
+                clusterId);
     }
 
     public WireConfig withSecurity(ChannelSecurity channelSecurity) {

@@ -10,6 +10,7 @@ import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -37,13 +38,22 @@ public record SourceConnection(SourceProfile profile, WireClient client) impleme
         kafkaClient.put("client.id", "kmirrord-" + mirror);
         kafkaClient.put("default.api.timeout.ms", String.valueOf(2 * settings.requestTimeoutMs()));
         kafkaClient.put("request.timeout.ms", String.valueOf(settings.requestTimeoutMs()));
+        // The Admin client closes idle connections only when something wakes its thread.
+        kafkaClient.put(
+                "metadata.max.age.ms", profile.idleTimeout().dividedBy(4).toMillis());
         SourceAdmin admin = new AdminSource(
                 kafkaClient,
                 profile.policy(),
                 () -> client.metadata(TopicSelection.none())
-                        .thenApply(answer -> Optional.ofNullable(answer.clusterId())));
+                        .thenApply(answer -> Optional.ofNullable(answer.clusterId())),
+                client::timeouts);
         TopicNames names = profile.policy().names();
         return names.hasPrefix() ? new PrefixedAdmin(admin, names) : admin;
+    }
+
+    /** Ends the wait after a rejected authentication, for one attempt: an operator's command must not get a remembered rejection. */
+    public void retryAuthentication() {
+        profile.login().backoff().shorten(Duration.ZERO);
     }
 
     @Override

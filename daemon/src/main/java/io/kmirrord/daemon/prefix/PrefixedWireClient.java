@@ -127,6 +127,16 @@ public final class PrefixedWireClient implements WireClient {
     }
 
     @Override
+    public CompletableFuture<Void> probe() {
+        return source.probe();
+    }
+
+    @Override
+    public long timeouts() {
+        return source.timeouts();
+    }
+
+    @Override
     public Optional<String> clusterId() {
         return source.clusterId();
     }

@@ -30,6 +30,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeProducersOptions;
@@ -57,11 +58,15 @@ public final class AdminSource implements SourceAdmin {
     private final ClusterGroups groups = new AdminGroups(GroupType.CONSUMER, this::made);
     private final ClusterGroups shareGroups = new AdminGroups(GroupType.SHARE, this::made);
     private final SourceAcls acls;
+    private final LongSupplier timeouts;
     private final ClusterConfigs configs = new AdminConfigs(this::made);
     private final ClusterAccounts accounts;
     private final ExecutorService io = Executors.newSingleThreadExecutor(task -> Threads.daemon("kmirrord-io-1", task));
     /** Confined to the thread of {@link #io}. */
     private @Nullable Admin admin;
+
+    /** The value of {@link #timeouts} when {@link #admin} was created; confined like it. */
+    private long timeoutsBefore;
 
     /** The client that has reported the same cluster id as the greeting. */
     private volatile @Nullable Admin verified;
@@ -74,9 +79,14 @@ public final class AdminSource implements SourceAdmin {
      * @param settings of Kafka's client
      * @param policy what this host allows to take from the source
      * @param greeting requests the source's cluster id with the daemon's own client, before each question
+     * @param timeouts of that client; a rise replaces the Admin client, whose connections would time out one after another
      */
     public AdminSource(
-            Map<String, Object> settings, SourcePolicy policy, Supplier<CompletableFuture<Optional<String>>> greeting) {
+            Map<String, Object> settings,
+            SourcePolicy policy,
+            Supplier<CompletableFuture<Optional<String>>> greeting,
+            LongSupplier timeouts) {
+        this.timeouts = timeouts;
         this.settings = Map.copyOf(settings);
         this.greeting = greeting;
         accounts = new AdminAccounts(this::made, AdminAccounts.userOf(settings));
@@ -229,7 +239,9 @@ public final class AdminSource implements SourceAdmin {
             }
             throw refused instanceof CompletionException wrapped ? wrapped : new CompletionException(refused);
         }
-        if (known == null) {
+        if (known == null || timeouts.getAsLong() != timeoutsBefore) {
+            closeAdmin();
+            timeoutsBefore = timeouts.getAsLong();
             known = RoutedClients.admin(settings);
             admin = known;
         }

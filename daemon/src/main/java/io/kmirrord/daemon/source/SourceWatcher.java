@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +32,11 @@ public final class SourceWatcher {
     /** A source that is silent for this long beyond the interval is away. */
     private static final Duration AWAY = Duration.ofSeconds(10);
 
+    /** Probes within the time after which a source is away. */
+    private static final int PROBES = 5;
+
     private final EventQueue queue;
+    private final Duration away;
     private final WireClient source;
     private final Supplier<Set<String>> topics;
     private final Duration interval;
@@ -51,6 +56,8 @@ public final class SourceWatcher {
     private long turn;
     private boolean asking;
     private boolean soon;
+    private boolean probing;
+    private boolean otherCluster;
     private boolean stopped;
 
     /**
@@ -65,6 +72,17 @@ public final class SourceWatcher {
             Supplier<Set<String>> topics,
             Duration interval,
             Consumer<SourceView> listener) {
+        this(queue, source, topics, interval, listener, AWAY);
+    }
+
+    SourceWatcher(
+            EventQueue queue,
+            WireClient source,
+            Supplier<Set<String>> topics,
+            Duration interval,
+            Consumer<SourceView> listener,
+            Duration away) {
+        this.away = away;
         this.queue = queue;
         this.source = source;
         this.topics = topics;
@@ -73,10 +91,10 @@ public final class SourceWatcher {
         this.listener = listener;
     }
 
-    /** Wall clock of the source's last answer if it should have answered again since, else -1. Thread-safe. */
+    /** Wall clock of the last response of any source broker, even a rejection, if another is overdue; else -1. Thread-safe. */
     public long awaySinceMs() {
         long last = answeredMs;
-        return System.currentTimeMillis() - last > AWAY.plus(pause).toMillis() ? last : -1;
+        return System.currentTimeMillis() - last > away.plus(pause).toMillis() ? last : -1;
     }
 
     /** Asks no more. */
@@ -87,6 +105,31 @@ public final class SourceWatcher {
     /** Starts to ask. To be called once. */
     public void start() {
         queue.post(this::ask);
+        queue.post(this::probeIfSilent);
+    }
+
+    /**
+     * Operators fail over when the source is reported as away. A missing metadata response does not show that: one broker can be slow, a
+     * firewall can have forgotten the connection, or the authentication can have failed.
+     */
+    private void probeIfSilent() {
+        if (stopped) {
+            return;
+        }
+        Duration every = away.dividedBy(PROBES);
+        queue.schedule(this::probeIfSilent, every);
+        if (!probing
+                && !otherCluster
+                && System.currentTimeMillis() - answeredMs > pause.plus(every).toMillis()) {
+            probing = true;
+            queue.then(source.probe(), (responded, problem) -> {
+                probing = false;
+                // The metadata requests log why the source is unreachable.
+                if (problem == null && !otherCluster) {
+                    answeredMs = System.currentTimeMillis();
+                }
+            });
+        }
     }
 
     /** Asks soon. Thread-safe; many calls together cost one request. */
@@ -145,6 +188,7 @@ public final class SourceWatcher {
 
     private void take(@Nullable ClusterMetadata answer, @Nullable Throwable problem) {
         SourceView before = view;
+        otherCluster = problem instanceof WireException wire && wire.error() == Errors.INCONSISTENT_CLUSTER_ID;
         if (answer != null) {
             answeredMs = System.currentTimeMillis();
             if (lastProblem != null) {

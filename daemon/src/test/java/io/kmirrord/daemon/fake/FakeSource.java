@@ -4,6 +4,7 @@ package io.kmirrord.daemon.fake;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.EpochEnd;
 import io.kmirrord.protocol.EpochQuery;
+import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.protocol.FetchResult;
@@ -53,6 +54,7 @@ public final class FakeSource implements WireClient {
 
     private volatile int spareSlices = Integer.MAX_VALUE;
     private volatile boolean overQuota;
+    private volatile boolean listening;
 
     private int failing;
     private BiFunction<Integer, byte[], CompletableFuture<Optional<byte[]>>> agent =
@@ -294,6 +296,23 @@ public final class FakeSource implements WireClient {
     @Override
     public Optional<PartitionLeader> leader(TopicPartition partition) {
         return Optional.empty();
+    }
+
+    /** Sets whether new connections get a response. */
+    public void listening(boolean responds) {
+        listening = responds;
+    }
+
+    @Override
+    public CompletableFuture<Void> probe() {
+        return listening
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.failedFuture(new WireException(ErrorCategory.RETRY, "connection refused", null));
+    }
+
+    @Override
+    public long timeouts() {
+        return 0;
     }
 
     @Override

@@ -26,7 +26,8 @@ final class AdminSourceTest {
                             "default.api.timeout.ms", "500",
                             "request.timeout.ms", "500"),
                     SourcePolicy.EVERYTHING,
-                    () -> CompletableFuture.completedFuture(Optional.empty()));
+                    () -> CompletableFuture.completedFuture(Optional.empty()),
+                    () -> 0);
             CompletableFuture<?> before = source.clusterId();
             source.close();
             assertThat(before).failsWithin(20, TimeUnit.SECONDS);

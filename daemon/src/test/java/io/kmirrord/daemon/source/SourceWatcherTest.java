@@ -89,6 +89,8 @@ final class SourceWatcherTest {
         slow.complete(new ClusterMetadata("first", Map.of(), List.of()));
         assertThat(Poll.until(Duration.ofSeconds(10), source::askedWhatIsHeld)).isTrue();
         assertThat(answer).isNotDone();
+        // The next poll would add a third view.
+        source.holdMetadata(new CompletableFuture<>());
         next.complete(new ClusterMetadata("second", Map.of(), List.of()));
         answer.get(10, TimeUnit.SECONDS);
         assertThat(views).extracting(SourceView::clusterId).containsExactly("first", "second");
@@ -113,5 +115,35 @@ final class SourceWatcherTest {
         assertThat(views)
                 .extracting(SourceView::blocker)
                 .contains(new Failure(FailureCode.SOURCE_OTHER_CLUSTER, "another cluster"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SASL_AUTHENTICATION_FAILED", "REQUEST_TIMED_OUT"})
+    void aSourceIsAwayOnlyWhileNewConnectionsGetNoResponse(Errors error) {
+        SourceWatcher impatient = rejectedWith(error);
+        assertThat(Poll.until(Duration.ofSeconds(10), () -> impatient.awaySinceMs() >= 0))
+                .isTrue();
+        source.listening(true);
+        assertThat(Poll.until(Duration.ofSeconds(10), () -> impatient.awaySinceMs() < 0))
+                .isTrue();
+        source.listening(false);
+        assertThat(Poll.until(Duration.ofSeconds(10), () -> impatient.awaySinceMs() >= 0))
+                .isTrue();
+    }
+
+    @Test
+    void anotherClusterAtTheAddressIsNoResponseOfTheSource() {
+        source.listening(true);
+        SourceWatcher impatient = rejectedWith(Errors.INCONSISTENT_CLUSTER_ID);
+        assertThat(Poll.until(Duration.ofSeconds(10), () -> impatient.awaySinceMs() >= 0))
+                .isTrue();
+    }
+
+    private SourceWatcher rejectedWith(Errors error) {
+        source.refuseMetadata(WireException.found(error, "no metadata"));
+        SourceWatcher impatient =
+                new SourceWatcher(queue, source, Set::of, Duration.ofMillis(20), views::add, Duration.ofMillis(250));
+        impatient.start();
+        return impatient;
     }
 }

@@ -155,7 +155,8 @@ final class TunneledSourceIT {
         try (AdminSource admin = new AdminSource(
                 Map.of("bootstrap.servers", advertised),
                 SourcePolicy.EVERYTHING,
-                () -> CompletableFuture.completedFuture(Optional.of("cluster-west")))) {
+                () -> CompletableFuture.completedFuture(Optional.of("cluster-west")),
+                () -> 0)) {
             assertThatThrownBy(() -> admin.groups().list(GroupScope.ALL).join())
                     .hasMessageContaining("expected: cluster-west");
         }

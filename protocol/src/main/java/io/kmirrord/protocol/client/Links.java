@@ -9,6 +9,7 @@ import io.kmirrord.protocol.WireConfig;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.protocol.net.Call;
 import io.kmirrord.protocol.net.Connection;
+import io.kmirrord.protocol.net.Connections;
 import io.kmirrord.protocol.net.Futures;
 import io.kmirrord.protocol.net.Link;
 import io.kmirrord.protocol.net.NettyResources;
@@ -22,12 +23,17 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /** The links for everything but fetches: one per broker id, one per bootstrap address. Thread-safe. */
 final class Links implements AutoCloseable {
 
+    /** The time after which a probe also tries the next broker. */
+    private static final long PROBE_STAGGER_MS = 250;
+
     private final WireConfig config;
+    private final Connections connections;
     private final NettyResources resources;
     private final KnownCluster cluster;
     private final Map<Integer, Link> brokers = new ConcurrentHashMap<>();
@@ -36,6 +42,7 @@ final class Links implements AutoCloseable {
 
     Links(WireConfig config, NettyResources resources, KnownCluster cluster) {
         this.config = config;
+        this.connections = new Connections(config.requestTimeout());
         this.resources = resources;
         this.cluster = cluster;
     }
@@ -47,12 +54,13 @@ final class Links implements AutoCloseable {
 
     /** A link to a broker for one user alone, who closes it. */
     Link newLink(int brokerId) {
-        return new Link(config, resources, () -> peer(brokerId), this::greet);
+        return new Link(config, resources, () -> peer(brokerId), this::greet, connections);
     }
 
     private Link bootstrap(Endpoint endpoint) {
         Peer peer = new Peer(-1, endpoint, config.addressMap().resolve(endpoint));
-        return guarded(bootstrap.computeIfAbsent(endpoint, e -> new Link(config, resources, () -> peer, this::greet)));
+        return guarded(bootstrap.computeIfAbsent(
+                endpoint, e -> new Link(config, resources, () -> peer, this::greet, connections)));
     }
 
     /** Another cluster may listen at an address that was the source's. Fetches without topic ids would not notice. */
@@ -86,6 +94,39 @@ final class Links implements AutoCloseable {
      * @param call makes the call anew for each attempt
      */
     <R> CompletableFuture<R> sendToAny(Supplier<? extends Call<R>> call) {
+        CompletableFuture<R> result = new CompletableFuture<>();
+        tryInTurn(candidates(), 0, call, new ArrayList<>(), result);
+        return result;
+    }
+
+    long timeouts() {
+        return connections.timeouts();
+    }
+
+    /** Completes with the first broker that responds, so that a slow one does not hide the others. Fails when all have failed. */
+    CompletableFuture<Void> probe() {
+        List<Link> candidates = candidates();
+        CompletableFuture<Void> result = new CompletableFuture<>();
+        List<WireException> failures = new CopyOnWriteArrayList<>();
+        for (int turn = 0; turn < candidates.size(); turn++) {
+            Link link = candidates.get(turn);
+            Futures.later(link.loop(), turn * PROBE_STAGGER_MS, () -> {
+                if (closed) {
+                    result.completeExceptionally(new WireException(ErrorCategory.FATAL, "the client was closed", null));
+                } else if (!result.isDone()) {
+                    Futures.onDone(link.probe(), result::complete, error -> {
+                        failures.add(error);
+                        if (failures.size() == candidates.size()) {
+                            result.completeExceptionally(all(failures));
+                        }
+                    });
+                }
+            });
+        }
+        return result;
+    }
+
+    private List<Link> candidates() {
         List<Link> candidates = new ArrayList<>();
         for (Integer id : cluster.brokers().keySet()) {
             candidates.add(broker(id));
@@ -97,9 +138,7 @@ final class Links implements AutoCloseable {
         Collections.shuffle(fallback, random);
         candidates.addAll(fallback);
         candidates.sort(Comparator.comparing(link -> !link.healthy()));
-        CompletableFuture<R> result = new CompletableFuture<>();
-        tryInTurn(candidates, 0, call, new ArrayList<>(), result);
-        return result;
+        return candidates;
     }
 
     private <R> void tryInTurn(

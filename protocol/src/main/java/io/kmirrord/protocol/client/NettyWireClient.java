@@ -138,6 +138,16 @@ public final class NettyWireClient implements WireClient {
     }
 
     @Override
+    public CompletableFuture<Void> probe() {
+        return links.probe();
+    }
+
+    @Override
+    public long timeouts() {
+        return links.timeouts();
+    }
+
+    @Override
     public Optional<String> clusterId() {
         return cluster.clusterId();
     }

@@ -13,10 +13,12 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import io.netty.handler.timeout.IdleStateEvent;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.message.ResponseHeaderData;
@@ -54,6 +56,8 @@ public final class Connection extends ChannelInboundHandlerAdapter implements Br
     private int throttles;
     private boolean idle;
     private boolean served;
+    private long readNanos = System.nanoTime();
+    private Consumer<Duration> timeoutListener = waited -> {};
     private @Nullable Throwable cause;
 
     Connection(Peer peer, String clientId, int maxFrameBytes, Channel channel) {
@@ -293,8 +297,31 @@ public final class Connection extends ChannelInboundHandlerAdapter implements Br
                         + entry.call().timeout().toMillis() + " ms",
                 null);
         inFlight.remove(entry);
+        timeoutListener.accept(entry.call().timeout());
         entry.fail(timeout);
         fail(timeout);
+    }
+
+    /** Sets the listener that is told how long a call has waited in vain. */
+    void onTimeout(Consumer<Duration> listener) {
+        timeoutListener = listener;
+    }
+
+    /** Closes the connection if it has received nothing for a time, unless a quota explains that. */
+    void closeIfSilent(Duration silence) {
+        if (isOpen() && throttles == 0 && System.nanoTime() - readNanos >= silence.toNanos()) {
+            idle = inFlight.isEmpty();
+            fail(new WireException(
+                    ErrorCategory.RETRY,
+                    peer + " did not respond for " + silence.toMillis() + " ms, and another connection has timed out",
+                    null));
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        readNanos = System.nanoTime();
+        ctx.fireChannelReadComplete();
     }
 
     /** Closes because of an error, with which requests in flight fail. */

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -49,10 +50,29 @@ final class Connector {
         if (refusal != null) {
             return CompletableFuture.failedFuture(refusal);
         }
+        return open(peer, loop, this::handshake);
+    }
+
+    /** Completes when the peer responds to ApiVersions, or when TLS fails in a way that takes a running peer. */
+    CompletableFuture<Void> probe(Peer peer, EventLoop loop) {
+        return open(
+                peer,
+                loop,
+                assembled -> versions(assembled).handle((response, failure) -> {
+                    assembled.connection().close();
+                    if (failure != null && Futures.unwrap(failure).category() != ErrorCategory.UNAUTHENTICATED) {
+                        throw Futures.unwrap(failure);
+                    }
+                    return null;
+                }));
+    }
+
+    private <T> CompletableFuture<T> open(
+            Peer peer, EventLoop loop, Function<Assembled, CompletableFuture<T>> connected) {
         try {
             return CompletableFuture.supplyAsync(() -> resolve(peer), resources.resolvers())
                     .thenComposeAsync(addresses -> tryInTurn(peer, loop, addresses, 0, new ArrayList<>()), loop)
-                    .thenCompose(this::handshake);
+                    .thenCompose(connected);
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(
                     new WireException(ErrorCategory.FATAL, "the network threads have stopped", e));
@@ -116,14 +136,18 @@ final class Connector {
         return new Assembled(connection, secured);
     }
 
-    private CompletableFuture<Connection> handshake(Assembled assembled) {
-        Connection connection = assembled.connection();
-        CompletableFuture<Void> welcomed = assembled
+    private CompletableFuture<ApiVersionsResponseData> versions(Assembled assembled) {
+        return assembled
                 .secured()
                 .toCompletableFuture()
-                .thenCompose(secured ->
-                        apiVersions(connection, ApiMessageType.API_VERSIONS.highestSupportedVersion(false), true))
-                .thenAccept(answer -> connection.versions(ApiVersionTable.of(answer)));
+                .thenCompose(secured -> apiVersions(
+                        assembled.connection(), ApiMessageType.API_VERSIONS.highestSupportedVersion(false), true));
+    }
+
+    private CompletableFuture<Connection> handshake(Assembled assembled) {
+        Connection connection = assembled.connection();
+        CompletableFuture<Void> welcomed =
+                versions(assembled).thenAccept(answer -> connection.versions(ApiVersionTable.of(answer)));
         // What a login is refused for is taken up where it runs.
         Futures.onDone(welcomed, done -> {}, error -> {
             if (error.category() == ErrorCategory.UNAUTHENTICATED) {

@@ -22,6 +22,7 @@ public final class Link implements AutoCloseable {
     private final WireConfig config;
     private final Connector connector;
     private final EventLoop loop;
+    private final Connections connections;
     private final Supplier<Peer> peer;
 
     /** The attempt or connection at hand; confined to the loop. */
@@ -39,7 +40,13 @@ public final class Link implements AutoCloseable {
      * @param peer asked at each connect: the address of a broker may change
      * @param greeting of each connection: something else may listen at an address by then
      */
-    public Link(WireConfig config, NettyResources resources, Supplier<Peer> peer, Greeting greeting) {
+    public Link(
+            WireConfig config,
+            NettyResources resources,
+            Supplier<Peer> peer,
+            Greeting greeting,
+            Connections connections) {
+        this.connections = connections;
         this.config = config;
         this.connector = new Connector(config, resources, greeting);
         this.loop = resources.nextLoop();
@@ -83,6 +90,11 @@ public final class Link implements AutoCloseable {
         return result;
     }
 
+    /** Completes when the peer responds on a separate, new connection. Sends no credentials over SASL, and ignores all back-off. */
+    public CompletableFuture<Void> probe() {
+        return CompletableFuture.completedFuture(peer).thenCompose(address -> connector.probe(address.get(), loop));
+    }
+
     /** Completes when a connection stands and no throttle time is running. */
     public CompletableFuture<Connection> ready() {
         CompletableFuture<Connection> result = new CompletableFuture<>();
@@ -123,7 +135,7 @@ public final class Link implements AutoCloseable {
             return unknown;
         }
         CompletableFuture<Connection> known = current;
-        if (known != null && !moved(known, target)) {
+        if (known != null && !isObsolete(known, target)) {
             return known;
         }
         CompletableFuture<Connection> attempt = new CompletableFuture<>();
@@ -136,13 +148,13 @@ public final class Link implements AutoCloseable {
         return config.backoff().delay(failures, config.random()).toMillis();
     }
 
-    /** The peer has another address now: the old connection is closed. */
-    private static boolean moved(CompletableFuture<Connection> known, Peer target) {
+    /** Returns whether the connection is just being closed as idle, or leads to a former address of the peer, which closes it. */
+    private static boolean isObsolete(CompletableFuture<Connection> known, Peer target) {
         if (!known.isDone() || known.isCompletedExceptionally()) {
             return false;
         }
         Connection connection = known.join();
-        if (connection.peer().equals(target)) {
+        if (connection.peer().equals(target) && !connection.closedIdle()) {
             return false;
         }
         connection.close();
@@ -180,6 +192,7 @@ public final class Link implements AutoCloseable {
                     forget(attempt);
                 },
                 never -> forget(attempt));
+        connections.add(connection);
         attempt.complete(connection);
     }
 

@@ -106,6 +106,12 @@ public final class FaultLink implements AutoCloseable {
         change(now -> now.withSilent(directions));
     }
 
+    /** Drops everything on the present connections and passes new ones, like a firewall that has lost its state. Blocks briefly. */
+    public void forget() {
+        connections.forEach(connection -> connection.change(now -> now.withSilent(Set.of(Direction.values()))));
+        loops.submit(() -> {}).syncUninterruptibly();
+    }
+
     public void admit(Admission changed) {
         admission = changed;
     }

@@ -24,6 +24,11 @@ final class ClientKeys {
         REJECTED
     }
 
+    static final String IDLE = "connections.max.idle.ms";
+
+    /** At least a second. Other values, such as Kafka's -1, are ignored rather than rejected, because existing profiles can have them. */
+    private static final Pattern IDLE_MS = Pattern.compile("[1-9][0-9]{3,11}");
+
     private static final String HOSTNAMES = "ssl.endpoint.identification.algorithm";
     private static final String HANDLER = "sasl.login.callback.handler.class";
     private static final String PROVIDERS = "config.providers";
@@ -60,7 +65,7 @@ final class ClientKeys {
     private ClientKeys() {}
 
     static Use use(String key, String value) {
-        if (PROFILE.contains(key)) {
+        if (PROFILE.contains(key) || (key.equals(IDLE) && IDLE_MS.matcher(value).matches())) {
             return Use.READ;
         } else if (key.startsWith(PROVIDERS)) {
             return value.isEmpty() ? Use.IGNORED : Use.REJECTED;

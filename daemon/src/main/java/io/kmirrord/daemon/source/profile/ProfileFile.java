@@ -4,6 +4,7 @@ package io.kmirrord.daemon.source.profile;
 import io.kmirrord.bridge.files.OperatorFiles;
 import io.kmirrord.protocol.AddressMap;
 import io.kmirrord.protocol.Endpoint;
+import io.kmirrord.protocol.WireConfig;
 import io.kmirrord.protocol.security.KafkaSecurity;
 import io.kmirrord.statemachine.settings.AclRule;
 import io.kmirrord.statemachine.settings.AclSettings;
@@ -15,6 +16,7 @@ import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -58,6 +60,8 @@ record ProfileFile(Path file, TrustedFiles files, String where) {
                 keys.optional("topics", TopicPatterns.parse(EVERY_TOPIC), text -> TopicPatterns.parse(split(text)));
         List<AclRule> acls = keys.optional("acls.allowed", List.of(), AclRule::list);
         String stateTopic = keys.optional("state.topic", "", ProfileFile::stateTopic);
+        Duration idle = keys.optional(
+                ClientKeys.IDLE, WireConfig.DEFAULT_IDLE, text -> Duration.ofMillis(Long.parseLong(text)));
         NamedFiles named = new NamedFiles(keys, files, client.inline());
         Map<String, Object> security = new HashMap<>();
         Protocol protocol = Protocol.from(keys);
@@ -80,7 +84,8 @@ record ProfileFile(Path file, TrustedFiles files, String where) {
                 login,
                 SourcePolicy.of(topics, new AclSettings(true, acls, List.of(), 0), where),
                 files.digest(),
-                stateTopic);
+                stateTopic,
+                idle);
     }
 
     @SuppressWarnings("UnusedException") // Its message quotes the values.

@@ -4,10 +4,12 @@ package io.kmirrord.daemon.source.profile;
 import io.kmirrord.protocol.AddressMap;
 import io.kmirrord.protocol.ChannelSecurity;
 import io.kmirrord.protocol.Endpoint;
+import io.kmirrord.protocol.WireConfig;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statetopic.kafka.Routes;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,7 @@ import org.apache.kafka.clients.CommonClientConfigs;
  * @param policy what may be taken
  * @param digest changes with every byte of the files that it was made of
  * @param stateTopic the name of the source's state topic; empty if it is the destination's
+ * @param idleTimeout after which an unused connection is closed
  */
 public record SourceProfile(
         List<Endpoint> bootstrap,
@@ -32,7 +35,8 @@ public record SourceProfile(
         ChannelSecurity login,
         SourcePolicy policy,
         String digest,
-        String stateTopic) {
+        String stateTopic,
+        Duration idleTimeout) {
     /** Kafka's clients repeat a refused login with each connection: seldom enough that no account is locked. */
     private static final int RECONNECT_MS = 5_000;
 
@@ -50,7 +54,7 @@ public record SourceProfile(
             ChannelSecurity login,
             SourcePolicy policy,
             String digest) {
-        this(bootstrap, addresses, security, login, policy, digest, "");
+        this(bootstrap, addresses, security, login, policy, digest, "", WireConfig.DEFAULT_IDLE);
     }
 
     /**
@@ -71,7 +75,7 @@ public record SourceProfile(
     /** Returns this profile for a mirror whose topics have other names on the destination. */
     public SourceProfile with(TopicNames names) {
         SourcePolicy renamed = new SourcePolicy(policy.topics(), policy.acls(), policy.where(), names);
-        return new SourceProfile(bootstrap, addresses, security, login, renamed, digest, stateTopic);
+        return new SourceProfile(bootstrap, addresses, security, login, renamed, digest, stateTopic, idleTimeout);
     }
 
     /** Returns the properties of Kafka's own clients, which follow the address map if {@code RoutedClients} creates them. */
@@ -80,6 +84,7 @@ public record SourceProfile(
         all.put(
                 CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
                 String.join(",", bootstrap.stream().map(Endpoint::toString).toList()));
+        all.put(CommonClientConfigs.CONNECTIONS_MAX_IDLE_MS_CONFIG, idleTimeout.toMillis());
         if (!security.isEmpty()) {
             all.put(CommonClientConfigs.RECONNECT_BACKOFF_MS_CONFIG, RECONNECT_MS);
             all.put(CommonClientConfigs.RECONNECT_BACKOFF_MAX_MS_CONFIG, RECONNECT_MAX_MS);

@@ -225,4 +225,15 @@ final class ClientPropertiesTest {
         assertThat(problem("#".repeat(OperatorFiles.MAX_BYTES + 1), "rw-r-----"))
                 .contains("limit of 4 MiB");
     }
+
+    @Test
+    void theIdleTimeoutReachesAllClientsAndAnUnusableOneIsIgnored() throws Exception {
+        SourceProfile profile = read(SASL + LOGIN + "connections.max.idle.ms=45000");
+        assertThat(profile.idleTimeout()).hasSeconds(45);
+        assertThat(profile.kafkaClient()).containsEntry(ClientKeys.IDLE, 45_000L);
+        assertThat(read(SASL + LOGIN + "connections.max.idle.ms=-1").kafkaClient())
+                .containsEntry(ClientKeys.IDLE, 120_000L);
+        assertThat(new ClientProperties(Map.of(ClientKeys.IDLE, "-1")).ignored())
+                .containsExactly(ClientKeys.IDLE);
+    }
 }

@@ -25,6 +25,7 @@ final class SourcesGuideTest {
             "topics",
             "acls.allowed",
             "state.topic",
+            "connections.max.idle.ms",
             "security.protocol",
             "sasl.mechanism",
             "sasl.oauthbearer.extension.NAME",
