@@ -146,6 +146,27 @@ public record PartitionProgress(
                 confirmation);
     }
 
+    /** Returns this with a later end offset of the source. */
+    public PartitionProgress withSourceEnd(long offset, Confirmation read) {
+        return new PartitionProgress(
+                partition,
+                topic,
+                leaderEpoch,
+                sourceLogStart,
+                offset,
+                localEnd,
+                localHighWatermark,
+                lagMs,
+                sourceAwaySinceMs,
+                bytesAppended,
+                note,
+                atMs,
+                snapshot,
+                activity,
+                yielding,
+                read);
+    }
+
     /** Returns the wall clock at which {@code sourceEnd} was last known to be true. */
     public long sourceEndAtMs() {
         if (confirmation.atMs() >= 0) {

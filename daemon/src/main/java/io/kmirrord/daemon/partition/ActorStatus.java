@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param lagMs age of the copy, see {@link io.kmirrord.daemon.replication.CopyAge}; -1 if not known, and where the copy is final
  * @param sourceConfirmedMs wall clock at which the source last confirmed the end offset in {@code progress}; -1 if it never did
  * @param yielding whether yielding to the local broker's producers slows its replication down
+ * @param observed the end offset that was read since the last fetch, see {@link UnfetchedEnds}
  */
 public record ActorStatus(
         MirrorPartition partition,
@@ -37,10 +38,37 @@ public record ActorStatus(
         long sourceAwaySinceMs,
         long lagMs,
         long sourceConfirmedMs,
-        boolean yielding) {
+        boolean yielding,
+        SourceEnd observed) {
 
     /** A source that works confirms each end offset about once a second, or every few seconds for very many partitions. */
     private static final long CONFIRMED_MS = 20_000;
+
+    /** Creates the status of a partition whose source offsets are all from fetches. */
+    public ActorStatus(
+            MirrorPartition partition,
+            PartitionState state,
+            @Nullable Progress progress,
+            @Nullable CopyPhase phase,
+            String reason,
+            long appendedBytes,
+            long sourceAwaySinceMs,
+            long lagMs,
+            long sourceConfirmedMs,
+            boolean yielding) {
+        this(
+                partition,
+                state,
+                progress,
+                phase,
+                reason,
+                appendedBytes,
+                sourceAwaySinceMs,
+                lagMs,
+                sourceConfirmedMs,
+                yielding,
+                SourceEnd.UNKNOWN);
+    }
 
     /** The partitions of many. */
     public static Set<PartitionId> ids(Collection<ActorStatus> statuses) {
@@ -57,6 +85,9 @@ public record ActorStatus(
         Progress present = progress;
         if (present == null || present.sourceHighWatermark() < 0) {
             return SourceEnd.UNKNOWN;
+        }
+        if (observed.offset() >= 0) {
+            return new SourceEnd(present.sourceLogStart(), observed.offset(), observed.asOfMs(), observed.basis());
         }
         boolean current =
                 sourceConfirmedMs >= 0 && sourceAwaySinceMs < 0 && Math.abs(nowMs - sourceConfirmedMs) <= CONFIRMED_MS;

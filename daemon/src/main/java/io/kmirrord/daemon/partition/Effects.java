@@ -81,6 +81,11 @@ final class Effects {
         return local.cleanerLimit(partition);
     }
 
+    /** See {@link SourceEffects#confirmAccess}. */
+    CompletableFuture<?> confirmAccess(MirrorPartition partition) {
+        return source.confirmAccess(partition);
+    }
+
     /** See {@link SourceEffects#confirmTopic}. */
     CompletableFuture<Void> confirmTopic(MirrorPartition partition) {
         return source.confirmTopic(partition);

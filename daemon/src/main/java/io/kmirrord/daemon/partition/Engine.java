@@ -111,6 +111,8 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
                 touched.add(key.mirror());
             } else if (record.key() instanceof RecordKey.RpoLimit key) {
                 touched.add(key.mirror());
+            } else if (record.key() instanceof RecordKey.Drill key) {
+                found.add(key.mirror());
             } else if (record.key() instanceof RecordKey.Lineage key) {
                 found.add(key.mirror());
             } else if (record.key() instanceof RecordKey.ConfigSync key) {
@@ -128,7 +130,8 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
                     BlockedTopics.of(view, name, parts.topic().clusterId());
             Map<String, Long> waiting = WaitingSettings.of(view, name);
             compacted.recorded(view, name);
-            shards.forEach(shard -> shard.syncChanged(name, blocked, waiting));
+            Set<String> drilled = Set.copyOf(view.drilled(name));
+            shards.forEach(shard -> shard.syncChanged(name, blocked, waiting, drilled));
         });
         Map<String, Optional<MirrorInfo>> news = new HashMap<>();
         for (String name : touched) {
@@ -186,6 +189,10 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
             mirrors.put(name, now);
             if (!sources.isKnown(name)) {
                 sources.connect(now);
+            }
+            MirrorRuntime runtime = sources.runtime(name);
+            if (runtime != null && before != null && now.resumesAfter(before)) {
+                runtime.retryAuthentication();
             }
             desired(now, before);
         });

@@ -14,15 +14,18 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Owns the actors of its partitions. Its state is confined to its queue; methods post and are thread-safe. */
 final class EngineShard implements AutoCloseable {
     private static final Duration LOG_STARTS = Duration.ofSeconds(5);
+    private static final Duration SOURCE_ENDS = Duration.ofSeconds(5);
     private static final Duration POLL = Duration.ofSeconds(1);
 
     private final EventQueue queue;
@@ -34,6 +37,11 @@ final class EngineShard implements AutoCloseable {
     private final SplittableRandom random = new SplittableRandom();
     private final Map<PartitionId, PartitionActor> actors = new HashMap<>();
     private final Map<String, MirrorCopies> copies = new HashMap<>();
+    private final Map<String, UnfetchedEnds> ends = new HashMap<>();
+
+    /** The topics in a drill, by mirror. */
+    private final Map<String, Set<String>> drills = new HashMap<>();
+
     /** Topics that may not be copied into, by mirror. */
     private final Map<String, Map<String, Failure>> blocked = new HashMap<>();
     /** See {@link WaitingSettings}, by mirror. */
@@ -47,7 +55,20 @@ final class EngineShard implements AutoCloseable {
         this.parts = parts;
         this.effects = effects;
         queue.repeat(this::followLogStarts, LOG_STARTS);
+        queue.repeat(this::observeEnds, SOURCE_ENDS);
         queue.repeat(() -> copies.values().forEach(MirrorCopies::poll), POLL);
+    }
+
+    private void observeEnds() {
+        Map<String, List<PartitionActor>> byMirror = actors.values().stream()
+                .filter(this::isUnfetched)
+                .collect(Collectors.groupingBy(actor -> actor.partition().id().mirror()));
+        ends.forEach((mirror, reader) -> reader.poll(byMirror.getOrDefault(mirror, List.of()), this::isUnfetched));
+    }
+
+    private boolean isUnfetched(PartitionActor actor) {
+        return UnfetchedEnds.concerns(
+                actor, drills.getOrDefault(actor.partition().id().mirror(), Set.of()));
     }
 
     private void followLogStarts() {
@@ -87,6 +108,7 @@ final class EngineShard implements AutoCloseable {
         return copies.computeIfAbsent(mirror.name(), name -> {
             MirrorCopies made = new MirrorCopies(
                     queue, mirror.copy(parts, topic -> compacted.mayBeCompacted(name, topic), limited));
+            ends.put(name, new UnfetchedEnds(queue, mirror));
             made.view(view);
             made.blocked(blocked.getOrDefault(name, Map.of()));
             return made;
@@ -129,6 +151,7 @@ final class EngineShard implements AutoCloseable {
                 }
                 return mine;
             });
+            ends.remove(mirror);
             MirrorCopies shared = copies.remove(mirror);
             if (shared != null) {
                 shared.close();
@@ -154,14 +177,15 @@ final class EngineShard implements AutoCloseable {
     }
 
     /**
-     * Takes the latest results of a mirror's config sync.
+     * Takes the latest results of a mirror's config sync, and its topics in a drill.
      *
      * @param topics that may not be copied into, and why
      * @param settings of topics, see {@link WaitingSettings}
      */
-    void syncChanged(String mirror, Map<String, Failure> topics, Map<String, Long> settings) {
+    void syncChanged(String mirror, Map<String, Failure> topics, Map<String, Long> settings, Set<String> drilled) {
         queue.post(() -> {
             waiting.put(mirror, settings);
+            drills.compute(mirror, (name, before) -> drilled.isEmpty() ? null : drilled);
             blocked.put(mirror, topics);
             MirrorCopies shared = copies.get(mirror);
             if (shared != null) {

@@ -79,6 +79,16 @@ record MirrorInfo(
         return (settings == null) != (before.settings == null) || !unlimited().equals(before.unlimited());
     }
 
+    /** Returns whether an operator has recovered or resumed a topic since. */
+    boolean resumesAfter(MirrorInfo before) {
+        return topics.values().stream().anyMatch(now -> {
+            StateView.DesiredTopic earlier = before.topics.get(now.topic());
+            return earlier != null
+                    && now.state() == Desired.MIRRORING
+                    && now.desired().replaces(earlier.desired());
+        });
+    }
+
     private Map<String, String> unlimited() {
         Map<String, String> others = new HashMap<>(config);
         others.remove(MirrorSettings.FETCH_BYTES_PER_SECOND);

@@ -18,7 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** A mirror in this daemon: its source and what the shards need of it. Confined to the node queue, but for {@link #copy}. */
+/** A mirror in this daemon: its source and what the shards need of it. Confined to the node queue, but for {@link #copy} and {@link #view}. */
 final class MirrorRuntime implements AutoCloseable {
 
     private final String name;
@@ -30,7 +30,7 @@ final class MirrorRuntime implements AutoCloseable {
     private final SourceWatcher watcher;
     private final FetchRounds rounds;
     private final Set<String> topics = ConcurrentHashMap.newKeySet();
-    private SourceView view = SourceView.NONE;
+    private volatile SourceView view = SourceView.NONE;
 
     /**
      * Makes and starts it.
@@ -88,6 +88,10 @@ final class MirrorRuntime implements AutoCloseable {
 
     SourceView view() {
         return view;
+    }
+
+    void retryAuthentication() {
+        connection.retryAuthentication();
     }
 
     /** Stops requesting the metadata of topics. */

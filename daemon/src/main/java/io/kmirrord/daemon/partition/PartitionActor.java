@@ -25,6 +25,7 @@ import io.kmirrord.statemachine.Settings;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Step;
 import io.kmirrord.statemachine.StoppingStep;
+import io.kmirrord.statemachine.assessment.SourceEnd;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.decision.FollowedStart;
@@ -69,6 +70,7 @@ final class PartitionActor {
     private final LongSupplier nowMs;
     private final RandomGenerator random;
     private final EffectQueue line;
+    private final Reauthentication reauthentication;
     private PartitionState state;
     private @Nullable CopyRunner copy;
     /** Completes when the copy before this one appends no more. */
@@ -86,6 +88,8 @@ final class PartitionActor {
     private final LogStartWatch logStart = new LogStartWatch();
     /** The last progress of the copies before this one, null if there was none. */
     private @Nullable Progress progressBefore;
+
+    private SourceEnd observed = SourceEnd.UNKNOWN;
 
     /**
      * Makes an actor that leads nothing yet.
@@ -112,14 +116,40 @@ final class PartitionActor {
         this.random = random;
         state = new PartitionState.Unknown(partition.id());
         line = new EffectQueue(queue, this::run, PartitionActor::failure, this::handle, partition, observer);
+        reauthentication =
+                new Reauthentication(queue, () -> effects.confirmAccess(partition), this::apply, this::failAgain);
     }
 
     MirrorPartition partition() {
         return partition;
     }
 
+    PartitionState state() {
+        return state;
+    }
+
+    /** Takes an end offset that was read while the partition does not fetch. */
+    void observed(long sourceEnd) {
+        observed = new SourceEnd(-1, sourceEnd, nowMs.getAsLong(), SourceEnd.Basis.UNCONFIRMED);
+    }
+
     /** Takes one event. */
     void handle(Event event) {
+        reauthentication.offer(state, event);
+    }
+
+    /** Takes an event as if the first effect of its return to MIRRORING had failed. */
+    private void failAgain(Event event, Failure failure) {
+        Step step = Machine.step(state, event, new Now(nowMs.getAsLong(), random.nextDouble()));
+        if (state instanceof PartitionState.Failed && step.next() instanceof PartitionState.Mirroring next) {
+            state = next;
+            apply(new Event.EffectFailed(next.core().effectId(), failure));
+        } else {
+            apply(event);
+        }
+    }
+
+    private void apply(Event event) {
         boolean leadership = event instanceof Event.LeadershipGained || event instanceof Event.LeadershipLost;
         Step step = Machine.step(state, event, new Now(nowMs.getAsLong(), random.nextDouble()));
         log(event, step);
@@ -127,6 +157,7 @@ final class PartitionActor {
         if (state.name() == StateName.PREPARING) {
             // Another generation, or a copy that begins anew: the log is compared, and may be cut.
             progressBefore = null;
+            observed = SourceEnd.UNKNOWN;
             age = new CopyAge(-1);
             logStart.reset();
         } else if (state.name() == StateName.STOPPED) {
@@ -260,6 +291,7 @@ final class PartitionActor {
     private void reported(Effect.StartFetcher start, CopyReport report) {
         EffectId id = start.id();
         if (report instanceof CopyReport.SourceAnswered answered) {
+            observed = SourceEnd.UNKNOWN;
             age.answered(answered.sourceEnd(), answered.reached(), nowMs.getAsLong());
         } else if (report instanceof CopyReport.Progressed progressed) {
             progressed(id, progressed);
@@ -409,6 +441,7 @@ final class PartitionActor {
     /** Ends without a word: the partition is not led here any more, or the daemon ends. */
     void close() {
         line.abandon();
+        reauthentication.abandon();
         effects.withdraw(partition);
         // Nobody waits for the last appends: what follows waits for copyStopped.
         CompletableFuture<Void> unused = stopCopy();
@@ -444,6 +477,7 @@ final class PartitionActor {
                 source == null ? -1 : source.sourceAwaySinceMs(),
                 source == null ? -1 : age.lagMs(nowMs.getAsLong(), source.quietMs()),
                 age.answeredMs(),
-                present != null && allowance.yielded().isSignificant(System.nanoTime()));
+                present != null && allowance.yielded().isSignificant(System.nanoTime()),
+                observed);
     }
 }

@@ -322,4 +322,11 @@ final class SourceEffects {
     static TopicPartition name(MirrorPartition partition) {
         return new TopicPartition(partition.topic(), partition.id().partition());
     }
+
+    /** Fetches beyond the log end, which authenticates with the partition's leader and transfers no records. */
+    CompletableFuture<?> confirmAccess(MirrorPartition partition) {
+        return source(partition)
+                .thenCompose(source ->
+                        source.topic(partition).thenCompose(topic -> source.batchAt(partition, topic, Long.MAX_VALUE)));
+    }
 }

@@ -11,6 +11,7 @@ import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.Loss;
 import io.kmirrord.statemachine.assessment.Quantity;
+import io.kmirrord.statemachine.assessment.SourceEnd;
 import io.kmirrord.statetopic.Activity;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.ProgressWriter;
@@ -95,10 +96,27 @@ public final class Reporter {
                 .filter(status -> !status.offsetGaps().source().isEmpty())
                 .collect(Collectors.toMap(
                         status -> status.partition().id(), ActorStatus::offsetGaps, (one, same) -> one));
-        List<PartitionProgress> snapshot = lastKnown.complete(snapshots.measure(reports, unused), monotonicMs);
+        List<PartitionProgress> measured = snapshots.measure(withObserved(reports, all), unused);
+        List<PartitionProgress> snapshot = withObserved(lastKnown.complete(measured, monotonicMs), all);
         if (snapshots.take(snapshot, monotonicMs)) {
             writer.write(nodeId, snapshot);
         }
+    }
+
+    /** Both lists have the same order. A report without offsets stays so until {@link LastKnown} has found those of the destination. */
+    private List<PartitionProgress> withObserved(List<PartitionProgress> reports, List<ActorStatus> all) {
+        List<PartitionProgress> updated = new ArrayList<>(reports);
+        for (int i = 0; i < updated.size(); i++) {
+            SourceEnd end = all.get(i).observed();
+            if (end.offset() >= 0 && reports.get(i).sourceEnd() >= 0) {
+                updated.set(
+                        i,
+                        reports.get(i)
+                                .withSourceEnd(
+                                        end.offset(), new PartitionProgress.Confirmation(nodeId, end.asOfMs(), false)));
+            }
+        }
+        return updated;
     }
 
     private PartitionProgress progress(ActorStatus status, String still, long nowMs) {

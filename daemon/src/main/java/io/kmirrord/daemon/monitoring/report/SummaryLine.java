@@ -39,6 +39,9 @@ final class SummaryLine {
     }
 
     private static String behind(Quantity lag) {
+        if (lag instanceof Quantity.AtLeast && lag.lowerBound() == 0) {
+            return "no known replication lag";
+        }
         return lag instanceof Quantity.Unknown
                 ? "replication lag unknown"
                 : (lag instanceof Quantity.AtLeast ? "at least " : "") + lag.lowerBound()
