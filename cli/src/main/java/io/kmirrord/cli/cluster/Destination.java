@@ -61,6 +61,8 @@ public final class Destination implements AutoCloseable {
     private final TopicLookup topics;
     private final StateTopicConfig config;
     private final Duration limit;
+    private final Clock clock;
+    private final long openedMs;
     private final BlockingQueue<Boolean> changes = new ArrayBlockingQueue<>(1);
     private final Map<Integer, Long> heardMs = new ConcurrentHashMap<>();
     private final List<String> warnings = new CopyOnWriteArrayList<>();
@@ -80,6 +82,8 @@ public final class Destination implements AutoCloseable {
         this.progress = progress;
         this.topics = topics;
         this.config = config;
+        this.clock = clock;
+        this.openedMs = clock.millis();
         this.limit = config.timeout().plusSeconds(10);
         topic.listen(new StateTopic.Listener() {
             @Override
@@ -166,6 +170,11 @@ public final class Destination implements AutoCloseable {
     /** Waits for the view to change, for a time at most. */
     public void awaitChange(Duration atMost) throws InterruptedException {
         changes.poll(atMost.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Returns for how many milliseconds arriving heartbeats have been noted. */
+    public long listenedMs() {
+        return clock.millis() - openedMs;
     }
 
     /** Returns when heartbeats arrived here, wall clock by node id; those that were there before are left out. */

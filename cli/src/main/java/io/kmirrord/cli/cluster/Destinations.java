@@ -6,6 +6,10 @@ import java.time.Clock;
 
 /** Opens the destination. Stateless. */
 public interface Destinations {
+    /** Returns whether daemons write heartbeats while a command waits, so that waiting for one tells whether they run. */
+    default boolean hasLiveHeartbeats() {
+        return false;
+    }
 
     /**
      * Connects, checks the state topic, and reads it to its end. Blocks; the caller closes what it gets.

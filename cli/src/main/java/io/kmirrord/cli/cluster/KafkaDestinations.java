@@ -34,6 +34,11 @@ public record KafkaDestinations(Consumer<String> notes) implements Destinations 
     }
 
     @Override
+    public boolean hasLiveHeartbeats() {
+        return true;
+    }
+
+    @Override
     public TopicLookup topics(StateTopicConfig config) {
         return new AdminTopics(config);
     }

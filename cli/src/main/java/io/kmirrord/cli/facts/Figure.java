@@ -34,6 +34,10 @@ public record Figure(
         if (offsets == null) {
             return "unknown";
         }
+        if (offsets == 0 && certainty != Quantity.Certainty.EXACT) {
+            // Readers take "at least 0" for "nothing".
+            return "unknown; no record was known to be missing as of " + asOf;
+        }
         return (certainty == Quantity.Certainty.EXACT ? "" : "at least ") + Plural.of(offsets, "record") + ", as of "
                 + asOf;
     }

@@ -8,15 +8,51 @@ import java.util.Map;
 
 /**
  * Heartbeats of the daemons. One that arrived while the command runs is judged by this host's clock; an older one only
- * by comparing its daemon's clock with this host's, so a clock that is wrong makes it look older or younger. Immutable.
+ * by comparing its daemon's clock with this host's, so a command listens for the next one while that is {@link #inDoubt}. Immutable.
  *
  * @param byNode the newest by node id
  * @param heardMs when one arrived here, by node id, for those that did
  * @param nowMs of this host
+ * @param listenedMs for how long the command has been reading heartbeats
  */
-public record Heartbeats(Map<Integer, RecordValue.Heartbeat> byNode, Map<Integer, Long> heardMs, long nowMs) {
+public record Heartbeats(
+        Map<Integer, RecordValue.Heartbeat> byNode, Map<Integer, Long> heardMs, long nowMs, long listenedMs) {
     /** A daemon writes every 5 s. */
     public static final long FRESH_MS = 15_000;
+
+    /** A running daemon's next heartbeat arrives within this time. */
+    public static final long NEXT_MS = 8_000;
+
+    /** Synchronized clocks differ by less. */
+    private static final long TOLERANCE_MS = 1_000;
+
+    /** Creates the heartbeats of a command that has just started. */
+    public Heartbeats(Map<Integer, RecordValue.Heartbeat> byNode, Map<Integer, Long> heardMs, long nowMs) {
+        this(byNode, heardMs, nowMs, 0);
+    }
+
+    /**
+     * Returns whether this host's clock may decide a verdict: a heartbeat is dated in the future, or looks old while no other is recent
+     * enough to confirm the clock.
+     */
+    public boolean inDoubt() {
+        boolean confirmed =
+                byNode.values().stream().anyMatch(one -> !isPostdated(one) && nowMs - one.atMs() <= NEXT_MS);
+        return byNode.entrySet().stream()
+                .filter(node -> !heardMs.containsKey(node.getKey()))
+                .map(Map.Entry::getValue)
+                .filter(one -> one.problem().isEmpty())
+                .anyMatch(one -> isPostdated(one) || (!confirmed && nowMs - one.atMs() > FRESH_MS));
+    }
+
+    private boolean isPostdated(RecordValue.Heartbeat heartbeat) {
+        return heartbeat.atMs() - nowMs > TOLERANCE_MS;
+    }
+
+    /** Returns these heartbeats, with what the command has learned since about which daemons run. */
+    public Heartbeats judgedBy(Heartbeats later) {
+        return new Heartbeats(byNode, later.heardMs, nowMs, Math.min(later.listenedMs, NEXT_MS));
+    }
 
     /** Returns why the daemon beside a node does not act, empty if it does. */
     public String problem(int node) {
@@ -27,9 +63,10 @@ public record Heartbeats(Map<Integer, RecordValue.Heartbeat> byNode, Map<Integer
         if (!heartbeat.problem().isEmpty()) {
             return "the daemon on node " + node + " is inactive: " + heartbeat.problem();
         }
-        var ageMs = ageMs(node, heartbeat);
-        if (ageMs > FRESH_MS) {
-            return "the daemon on node " + node + " sent its last heartbeat " + Durations.text(ageMs) + " ago";
+        long ageMs = silentMs(node);
+        if (ageMs > 0) {
+            return "the daemon on node " + node + " sent its last heartbeat " + (ageMs > FRESH_MS ? "" : "more than ")
+                    + Durations.text(ageMs) + " ago";
         }
         return heartbeat.bridgeLinked() ? "" : "the storage bridge of node " + node + " is not linked";
     }
@@ -38,7 +75,8 @@ public record Heartbeats(Map<Integer, RecordValue.Heartbeat> byNode, Map<Integer
     public long silentMs(int node) {
         var heartbeat = byNode.get(node);
         var ageMs = heartbeat == null ? 0 : ageMs(node, heartbeat);
-        return ageMs > FRESH_MS ? ageMs : 0;
+        boolean overdue = heartbeat != null && !heardMs.containsKey(node) && isPostdated(heartbeat) && ageMs >= NEXT_MS;
+        return ageMs > FRESH_MS || overdue ? ageMs : 0;
     }
 
     /** Returns the listeners and principals whose clients the brokers of running daemons send to another cluster, sorted. */
@@ -54,6 +92,6 @@ public record Heartbeats(Map<Integer, RecordValue.Heartbeat> byNode, Map<Integer
     /** Returns the age of a node's last heartbeat, at least 0. The node must have one. */
     public long ageMs(int node, RecordValue.Heartbeat heartbeat) {
         var heard = heardMs.get(node);
-        return Math.max(0, nowMs - (heard == null ? heartbeat.atMs() : heard));
+        return Math.max(0, heard == null ? Math.max(listenedMs, nowMs - heartbeat.atMs()) : nowMs - heard);
     }
 }

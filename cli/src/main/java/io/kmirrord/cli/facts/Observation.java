@@ -99,8 +99,11 @@ public record Observation(
         return id == null ? null : progress.get(new PartitionId(facts.mirror(), id, partition));
     }
 
-    /** Returns in UTC since when the source has not responded for one of these partitions; null while it responds. */
+    /** Returns in UTC since when the source has not responded for one of these partitions; null while it responds to any of their daemons. */
     public @Nullable String sourceAwaySince(Evidence evidence) {
+        if (evidence.sourceResponds()) {
+            return null;
+        }
         return evidence.partitions().stream()
                 .filter(one -> one.partition() != PartitionEvidence.WHOLE_TOPIC)
                 .flatMap(one -> Stream.ofNullable(facts.topics().get(one.topic()))

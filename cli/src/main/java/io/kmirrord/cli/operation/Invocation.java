@@ -130,7 +130,25 @@ public record Invocation(
         return new Waiter(destination, clock, timeout, true, progress(""), interrupted);
     }
 
+    /** Returns the heartbeats. If this host's clock is in doubt, waits for the next ones, until {@link Heartbeats#NEXT_MS} after the opening. */
     public Heartbeats heartbeats(Destination destination) {
-        return new Heartbeats(destination.read(StateView::heartbeats), destination.heardMs(), clock.millis());
+        Heartbeats known = heartbeatsAtHand(destination);
+        long leftMs = Heartbeats.NEXT_MS - known.listenedMs();
+        if (leftMs <= 0 || !known.inDoubt() || !destinations.hasLiveHeartbeats()) {
+            return known;
+        }
+        return waiter(destination, Duration.ofMillis(leftMs).plusSeconds(1), "no heartbeat has arrived yet")
+                .until(
+                        () -> heartbeatsAtHand(destination),
+                        seen -> !seen.inDoubt() || seen.listenedMs() >= Heartbeats.NEXT_MS);
+    }
+
+    /** Returns the heartbeats without waiting, for the steps before a failover is written. */
+    public Heartbeats heartbeatsAtHand(Destination destination) {
+        return new Heartbeats(
+                destination.read(StateView::heartbeats),
+                destination.heardMs(),
+                clock.millis(),
+                destination.listenedMs());
     }
 }

@@ -54,7 +54,7 @@ public record MoveCheck(
                 destination,
                 destination.read(view -> MirrorSnapshot.of(view, mirror)),
                 selected,
-                call.heartbeats(destination));
+                call.heartbeatsAtHand(destination));
     }
 
     /** Returns the current findings. */

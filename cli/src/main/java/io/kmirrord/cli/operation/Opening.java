@@ -7,6 +7,7 @@ import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.plan.DesiredStateVerb;
+import io.kmirrord.cli.plan.FirstReplication;
 import io.kmirrord.cli.plan.Goal;
 import io.kmirrord.cli.plan.MissingTopics;
 import io.kmirrord.cli.plan.OffsetGapPlan;
@@ -62,13 +63,26 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
                     MirrorSnapshot facts = MirrorSnapshot.of(view, check.mirror());
                     return check.move() == Move.FAILOVER ? MissingTopics.recalled(view, facts) : facts;
                 }),
-                check.call().heartbeats(check.destination()),
+                check.call().heartbeatsAtHand(check.destination()),
                 new OffsetGapPlan(Optional.of(0L)));
     }
 
     /** Returns the same for a stop that can have an offset gap. */
     public Opening with(OffsetGapPlan requested) {
         return new Opening(check, before, heartbeats, requested);
+    }
+
+    private Heartbeats judged() {
+        return heartbeats.judgedBy(check.call().heartbeats(check.destination()));
+    }
+
+    private ChangeReport withUnfinished(ChangeReport report, Evidence evidence) {
+        return check.move() == Move.FAILOVER
+                ? report.with(
+                        FirstReplication.unfinished(evidence).map(text -> "warning: " + text).stream()
+                                .toList(),
+                        Map.of())
+                : report;
     }
 
     private OffsetGapReview gaps(Evidence evidence) {
@@ -78,10 +92,10 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
     /** Adds the findings to the report of a command that does not wait. */
     public Result preview(ChangeReport report) {
         Observation seen =
-                Snapshot.despiteErrors(check.call(), check.destination(), before, check.selected(), heartbeats);
+                Snapshot.despiteErrors(check.call(), check.destination(), before, check.selected(), judged());
         Evidence known = check.evidence(seen);
         ChangeReport assessed = withFindings(report, seen, known);
-        return new Result(gaps(known).before(assessed), missing(assessed, known));
+        return new Result(gaps(known).before(withUnfinished(assessed, known)), missing(assessed, known));
     }
 
     /** Completes the report of a command that has waited for its goals. */
@@ -89,7 +103,7 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
         Destination destination = check.destination();
         MirrorSnapshot after = destination.read(view -> MirrorSnapshot.of(view, check.mirror()));
         Map<String, RecordValue.SyncReport> reports = MirrorReports.union(before.notSynced(), after.notSynced());
-        Observation seen = Snapshot.despiteErrors(check.call(), destination, after, check.selected(), heartbeats);
+        Observation seen = Snapshot.despiteErrors(check.call(), destination, after, check.selected(), judged());
         ChangeReport report = new LeaderChecks(check.call(), destination, after, awaitsLeaders)
                 .confirm(
                         withMissingTopics(withoutMovedTopics(waited)),
@@ -105,7 +119,7 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
                 report.partitions().stream().map(PartitionResult::topic).collect(Collectors.toSet());
         Evidence opened = known.with(seen.evidence(topics::contains).partitions(), known.coverage());
         Result result = withDetails(report, StopDetails.of(after, goals, opened), topics, missing(report, known));
-        return new Result(gaps(opened).after(result.report()), result.recorded());
+        return new Result(gaps(opened).after(withUnfinished(result.report(), opened)), result.recorded());
     }
 
     /** Leaves out the topics that another mirror has started since this one stopped them: they are meant to be fenced. */

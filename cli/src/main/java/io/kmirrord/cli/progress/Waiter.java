@@ -74,7 +74,7 @@ public final class Waiter {
         var unreadable = destination.unreadable();
         var judged = destination.read(view -> {
             var facts = MirrorSnapshot.of(view, mirror);
-            var heartbeats = new Heartbeats(view.heartbeats(), heard, clock.millis());
+            var heartbeats = new Heartbeats(view.heartbeats(), heard, clock.millis(), destination.listenedMs());
             return GoalCheck.withoutRecord(GoalCheck.judge(goals, facts, topics, heartbeats), facts, unreadable);
         });
         return awaitsLeaders ? judged : GoalCheck.withoutLeaderless(judged, topics);

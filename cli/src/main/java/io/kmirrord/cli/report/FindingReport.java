@@ -90,7 +90,9 @@ record FindingReport(
         return switch (finding.code()) {
             case SOURCE_UNREACHABLE ->
                 mirror.sourceAwaySince() == null
-                        ? "the source is unreachable for the selected partitions"
+                        ? (mirror.evidence().sourceResponds()
+                                ? "the source responds, but not to every daemon"
+                                : "the selected partitions cannot reach their source leaders")
                         : "no response from the source since " + mirror.sourceAwaySince();
             case SWITCHOVER_UNFINISHED -> "unfinished switchover of " + Plural.of(finding.count(), "topic");
             case RPO_EXCEEDED, RPO_RELEASED, RPO_ORPHANED, RPO_AT_RISK, RPO_NOT_IN_FORCE ->

@@ -173,6 +173,10 @@ public record PlanReport(
 
     @Override
     public String print(boolean all) {
+        if (topics.isEmpty() && !isPromotion() && !assessed.evidence().drilled().isEmpty()) {
+            return verb + " " + mirror + " would make the drill permanent, with its test records"
+                    + System.lineSeparator() + LOST + ": " + loss.text() + ".";
+        }
         if (topics.isEmpty()) {
             return verb + " " + mirror + " would change nothing: the mirror has no active topics";
         }
@@ -256,7 +260,8 @@ public record PlanReport(
         }
         List<String> details = new ArrayList<>();
         if (!offsets.equals(total.records())) {
-            details.add("including gaps" + (missingTopics.isEmpty() ? "" : " and missing topics"));
+            details.add("including gaps" + (missingTopics.isEmpty() ? "" : " and missing topics")
+                    + (assessed.evidence().drilled().isEmpty() ? "" : " and topics in a drill"));
         } else if (offsets > 0 && total.bytes() != null) {
             details.add("about " + Sizes.text(total.bytes()));
         }

@@ -82,7 +82,8 @@ final class DiagnosisTest {
         cluster.state.seed(
                 Samples.failed("west", "orders", 0, FailureCode.SOURCE_UNREACHABLE, 1, -1),
                 Samples.failed("west", "orders", 1, FailureCode.SOURCE_UNREACHABLE, 1, -1));
-        assertThat(out("describe west").lines().findFirst().orElseThrow()).contains("source is unreachable");
+        assertThat(out("describe west").lines().findFirst().orElseThrow())
+                .contains("cannot reach their source leaders");
         assertThat(out("describe west")).contains(PLAN);
     }
 

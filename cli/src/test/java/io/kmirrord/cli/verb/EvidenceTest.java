@@ -263,7 +263,9 @@ final class EvidenceTest {
         assertLoss("plan failover west", "AT_LEAST", 0);
         assertThat(out("plan failover west"))
                 .contains(
-                        "now: at least 0 records", "as of 2026-12-01T11:59:10Z", "write rate on the source is unknown");
+                        "now: unknown; no record was known to be missing",
+                        "as of 2026-12-01T11:59:10Z",
+                        "write rate on the source is unknown");
     }
 
     @Test
@@ -331,10 +333,21 @@ final class EvidenceTest {
         Surveys.coordinate(cluster);
         VerbFixture.obey(cluster, StateName.STOPPED);
         assertThat(out("failover west --topics users"))
-                .contains("Lost: at least 0 records, as of 2026-12-01T11:59:59Z");
+                .contains("Lost: unknown; no record was known to be missing as of 2026-12-01T11:59:59Z");
         cluster.progress.clear();
         assertThat(out("failover west")).contains("Lost: unknown");
-        assertThat(out("history")).contains("loss: unknown", "loss: at least 0 records");
+        assertThat(out("history")).contains("loss: unknown", "loss: unknown; no record was known to be missing");
         assertThat(VerbFixture.values(cluster, DaemonRequest.class)).isEmpty();
+    }
+
+    @Test
+    void aSourceThatRespondsToAnotherDaemonIsNotReportedAsLost() {
+        PartitionId id = new PartitionId("west", Samples.id("orders"), 1);
+        cluster.progress.put(
+                id, new PartitionProgress(id, "orders", 0, 0, 100, 100, 100, 0, NOW_MS - 40_000, 0, "", NOW_MS));
+        assertThat(out("list"))
+                .contains("the source responds, but not to every daemon")
+                .doesNotContain("no response");
+        assertThat(out("lag west")).contains("may be higher").doesNotContain("no response");
     }
 }

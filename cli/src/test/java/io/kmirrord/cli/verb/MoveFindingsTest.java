@@ -146,7 +146,7 @@ final class MoveFindingsTest {
     void aTopicThatWasStartedSinceDiscoveryCountedItIsNotLost() {
         cluster.state.seed(report(
                 Coordinated.DISCOVERY, new Skipped("topic", "users", "NOT_CREATED", "is rejected").withOffsets(50L)));
-        assertThat(run(ExitCode.OK, "failover west")).contains("Lost: at least 0 records");
+        assertThat(run(ExitCode.OK, "failover west")).contains("Lost: unknown; no record was known to be missing");
     }
 
     @Test
@@ -162,7 +162,10 @@ final class MoveFindingsTest {
             throw CliError.UNREACHABLE.with("no response");
         };
         assertThat(run(ExitCode.OK, "failover west"))
-                .contains("all 3 partitions are done", "cannot be described", "Lost: at least 0");
+                .contains(
+                        "all 3 partitions are done",
+                        "cannot be described",
+                        "Lost: unknown; no record was known to be missing");
     }
 
     @Test

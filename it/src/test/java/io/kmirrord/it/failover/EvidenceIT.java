@@ -165,6 +165,6 @@ final class EvidenceIT {
         assertThat(out("plan failover " + MIRROR))
                 .contains("Lost in a failover now: at least 333 records", " as of ", NEW.topic(), "exactly-once");
         assertThat(out("failover " + MIRROR + " --yes --topics " + ORDERS.topic()))
-                .contains("done", "Lost: at least 0 records, as of");
+                .contains("done", "Lost: unknown; no record was known to be missing as of");
     }
 }

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
  * The verdict on a mirror, from which every command, metric and alert takes its answer. Immutable.
  *
  * @param lag offsets that remain to be replicated, in all topics that are not stopped
- * @param loss offsets that a failover of these topics would leave behind: the lag and the gaps
+ * @param loss offsets that a failover of these topics, and of those in a drill, would leave behind: the lag and the gaps
  * @param lagByTopic the parts of {@code lag}, including matching topics that are not mirrored
  * @param findings most urgent first
  */
@@ -38,12 +39,15 @@ public record Assessment(
                 .map(finding -> finding.code().severity())
                 .max(Comparator.naturalOrder())
                 .orElse(evidence.partitions().isEmpty() ? Health.UNKNOWN : Health.HEALTHY);
-        SortedMap<String, Quantity> lags = byTopic(evidence, Loss::lag, nowMs);
+        SortedMap<String, Quantity> lags = byTopic(evidence, Set.of(), Loss::lag, nowMs);
         return new Assessment(
                 health,
                 findings,
                 total(evidence, lags, nowMs),
-                total(evidence, Loss.withMissingTopics(byTopic(evidence, Loss::of, nowMs), evidence), nowMs),
+                total(
+                        evidence,
+                        Loss.withMissingTopics(byTopic(evidence, evidence.drilled(), Loss::of, nowMs), evidence),
+                        nowMs),
                 lags);
     }
 
@@ -53,10 +57,10 @@ public record Assessment(
     }
 
     private static SortedMap<String, Quantity> byTopic(
-            Evidence evidence, Function<PartitionEvidence, Quantity> measure, long nowMs) {
+            Evidence evidence, Set<String> alsoStopped, Function<PartitionEvidence, Quantity> measure, long nowMs) {
         Map<String, List<Quantity>> parts = new TreeMap<>();
         evidence.partitions().stream()
-                .filter(PartitionEvidence::isActive)
+                .filter(one -> one.isActive() || alsoStopped.contains(one.topic()))
                 .forEach(one -> parts.computeIfAbsent(one.topic(), topic -> new ArrayList<>())
                         .add(measure.apply(one)));
         evidence.unmirrored()

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,6 +119,19 @@ public record Evidence(
             narrowed.put(subject, new RecordValue.SyncReport(kept, counts, report.atMs()));
         });
         return narrowed;
+    }
+
+    /** Returns whether the source keeps confirming the end offset of some partition, so that it is not lost. */
+    public boolean sourceResponds() {
+        return partitions.stream().anyMatch(one -> one.source().isCurrent() && !one.sourceUnreachable());
+    }
+
+    /** Returns the topics that are stopped for a drill. */
+    public Set<String> drilled() {
+        return Stream.ofNullable(reports.get(MirrorReports.DRILL))
+                .flatMap(report -> report.skipped().stream())
+                .map(Skipped::name)
+                .collect(Collectors.toSet());
     }
 
     static Optional<String> topicOf(Skipped item) {

@@ -19,7 +19,7 @@ public final class MirrorReports {
     /** Subject of the reports about log directories that have reached their floor. */
     public static final String DISKS = "disks";
 
-    private static final String DRILL = "drill";
+    static final String DRILL = "drill";
 
     /** Subjects that report an unfinished operation, an RPO limit or a disk, and no item that a sync skipped. */
     static final Map<String, FindingCode> OPERATIONS = Map.of(

@@ -15,6 +15,7 @@ import io.kmirrord.cli.plan.ConsistentPlan;
 import io.kmirrord.cli.plan.DesiredStatePlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.DrillMarks;
+import io.kmirrord.cli.plan.FirstReplication;
 import io.kmirrord.cli.plan.Goal;
 import io.kmirrord.cli.plan.MoveTarget;
 import io.kmirrord.cli.plan.OffsetGapPlan;
@@ -60,8 +61,10 @@ public record DesiredStateRun(
         DesiredStatePlan plan = new DesiredStatePlan(verb, call.mirror(), patterns, gap);
         Stamp stamp = call.stamp();
         if (verb.stops()) {
-            OffsetGapPlan.requireSupport(
-                    call.mirror(), destination.readToEnd(plan::pendingGap), call.heartbeats(destination));
+            long pendingGap = destination.readToEnd(plan::pendingGap);
+            if (pendingGap > 0) {
+                OffsetGapPlan.requireSupport(call.mirror(), pendingGap, call.heartbeats(destination));
+            }
             confirm(destination, consent, view -> plan.decide(view, stamp));
         }
         // The confirmation may have taken long, and the time of a stop says which records of the source are later.
@@ -153,6 +156,7 @@ public record DesiredStateRun(
         MoveCheck check = check(destination);
         Evidence known = check.evidence(check.observe());
         Set<String> deleted = MoveCheck.deleted(known);
+        FirstReplication.unfinished(known).ifPresent(warnings::add);
         consent.ask(
                 call,
                 verb.toString(),
