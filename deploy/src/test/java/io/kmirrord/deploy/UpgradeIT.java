@@ -41,7 +41,8 @@ final class UpgradeIT {
                 "f57735e0a4e5a3854c9346ad603b8cb17ee49309",
                 "e9b468cbff1ca7d9077cb6257543834b6df16d7f",
                 "bea5797e4ae22e657451433a9d4ae91cbbdd154b",
-                "f10ab2653e1a76657ac8cb08bd585633b913cfc7"
+                "f10ab2653e1a76657ac8cb08bd585633b913cfc7",
+                "72530212476eb5c246b63f628836311277ef4cfa"
             })
     @Timeout(1800)
     void noRecordIsLostWhilePackagesComeAndGo(String release) throws Exception {
@@ -79,7 +80,8 @@ final class UpgradeIT {
                     StandardCopyOption.REPLACE_EXISTING);
         }
         Guide.install(east, false, release.resolve("docs"));
-        new Guide(east.host(), false, release.resolve("docs")).follow("runbooks/first-mirror.md", Map.of());
+        String section = Files.isDirectory(release.resolve("docs/start")) ? "start" : "runbooks";
+        new Guide(east.host(), false, release.resolve("docs")).follow(section + "/first-mirror.md", Map.of());
     }
 
     private void upgrade(Guide operator, KafkaHost east) throws Exception {

@@ -13,14 +13,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A request that a released server has run must not run again when it is retried after an upgrade. */
 final class StoredReceiptTest {
-    @Test
-    void theReceiptOfAReleasedServerIsFoundByItsKeyAndOpensWhole() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"f10ab265", "72530212"})
+    void theReceiptOfAReleasedServerIsFoundByItsKeyAndOpensWhole(String release) throws IOException {
         List<String> lines =
-                Files.readAllLines(Path.of("../it/src/test/resources/releases/f10ab265/export-of-a-cluster.jsonl"));
+                Files.readAllLines(Path.of("../it/src/test/resources/releases", release, "export-of-a-cluster.jsonl"));
         ExportFormat format = new ExportFormat();
         StateView view = new StateView();
         for (String line : lines.subList(1, lines.size())) {

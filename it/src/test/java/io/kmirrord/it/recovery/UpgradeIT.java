@@ -51,6 +51,7 @@ final class UpgradeIT {
     private static final String WITH_JOURNALS = "e9b468cbff1ca7d9077cb6257543834b6df16d7f";
     private static final String WITH_RPO_LIMITS = "bea5797e4ae22e657451433a9d4ae91cbbdd154b";
     private static final String WITH_OFFSET_GAPS = "f10ab2653e1a76657ac8cb08bd585633b913cfc7";
+    private static final String WITH_ROUNDS = "72530212476eb5c246b63f628836311277ef4cfa";
     private static final String PREFIX = "west.";
     private static final String MIRROR = "west";
     private static final String REJECTED = "Mirror forged cannot replicate";
@@ -139,6 +140,12 @@ final class UpgradeIT {
     @Timeout(1500)
     void anOffsetGapAnUnmarkedStopAndAReceiptAlsoOutlastTheUpgrade() throws Exception {
         upgradeBothClusters(WITH_OFFSET_GAPS, "returns", true);
+    }
+
+    @Test
+    @Timeout(1500)
+    void mirrorsThatReplicateInRoundsOutlastTheUpgrade() throws Exception {
+        upgradeBothClusters(WITH_ROUNDS, "invoices", true);
     }
 
     /** The destination of the limit is upgraded before its source. */

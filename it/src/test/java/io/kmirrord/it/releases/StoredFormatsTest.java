@@ -11,10 +11,14 @@ import io.kmirrord.bridge.hold.MovedList;
 import io.kmirrord.bridge.kafka.CleanerLimit;
 import io.kmirrord.bridge.kafka.KnownReplicas;
 import io.kmirrord.bridge.kafka.KnownReplicasText;
+import io.kmirrord.bridge.kafka.MissedTruncationsText;
 import io.kmirrord.bridge.rpo.Confirmations;
 import io.kmirrord.bridge.rpo.ConfirmedTimes;
 import io.kmirrord.bridge.rpo.Exposure;
 import io.kmirrord.bridge.rpo.Limit;
+import io.kmirrord.bridge.truncation.Obstacle;
+import io.kmirrord.bridge.truncation.Truncation;
+import io.kmirrord.bridge.truncation.TruncationQuery;
 import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.MirrorRef;
 import io.kmirrord.bridge.wire.Phase;
@@ -27,12 +31,17 @@ import io.kmirrord.daemon.salvage.FreeSpace;
 import io.kmirrord.daemon.salvage.SalvageStore;
 import io.kmirrord.protocol.BatchHeader;
 import io.kmirrord.protocol.RecordBatches;
+import io.kmirrord.statemachine.Continuity;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.codec.Decoded;
+import io.kmirrord.statemachine.codec.ReadinessCodec;
 import io.kmirrord.statemachine.codec.StateCodec;
+import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.ReplicaOrder;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.PartitionProgress;
@@ -45,10 +54,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -65,6 +76,7 @@ final class StoredFormatsTest {
     private static final String THIRD = "e9b468cb";
     private static final String FOURTH = "bea5797e";
     private static final String FIFTH = "f10ab265";
+    private static final String SIXTH = "72530212";
 
     private static Path sample(String release, String file) {
         return Path.of("src/test/resources/releases", release, file).toAbsolutePath();
@@ -104,7 +116,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH})
     void stateRecords(String release) throws IOException {
         StateCodec codec = new StateCodec();
         List<String> lines = Files.readAllLines(sample(release, "state-records.tsv"));
@@ -133,7 +145,9 @@ final class StoredFormatsTest {
         FOURTH + ", export-every-type.jsonl",
         FOURTH + ", export-of-a-cluster.jsonl",
         FIFTH + ", export-every-type.jsonl",
-        FIFTH + ", export-of-a-cluster.jsonl"
+        FIFTH + ", export-of-a-cluster.jsonl",
+        SIXTH + ", export-every-type.jsonl",
+        SIXTH + ", export-of-a-cluster.jsonl"
     })
     void stateExports(String release, String file) throws IOException {
         ExportFormat format = new ExportFormat();
@@ -152,7 +166,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH})
     void progressRecords(String release) throws IOException {
         ProgressCodec codec = new ProgressCodec();
         byte[] stored = Files.readAllBytes(sample(release, "progress.json"));
@@ -165,7 +179,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH})
     void fences(String release) throws IOException {
         List<String> stored = Files.readAllLines(sample(release, "fences.txt"));
         List<Fence> fences = stored.stream().map(Fence::parse).toList();
@@ -181,7 +195,7 @@ final class StoredFormatsTest {
 
     /** A failback replicates the marks that earlier stops left in the log. */
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH})
     void marks(String release) throws IOException {
         ByteBuf mark = Unpooled.wrappedBuffer(Files.readAllBytes(sample(release, "mark.bin")));
         List<BatchHeader> batches = RecordBatches.headers(mark);
@@ -193,7 +207,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH})
     void salvages(String release, @TempDir Path target) throws IOException {
         Path folder = sample(release, "salvage");
         Path data = folder.resolve("west/orders-0/17-12-2.log");
@@ -214,7 +228,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD, FOURTH, FIFTH})
+    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH})
     void holds(String release) throws IOException {
         List<String> stored = Files.readAllLines(sample(release, "holds.txt"));
         List<Hold> holds = stored.stream().map(Hold::parse).toList();
@@ -229,7 +243,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD, FOURTH, FIFTH})
+    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH})
     void cleanerLimitsAndKnownReplicas(String release) throws IOException {
         assertThat(CleanerLimit.parse(line(release, "cleaner-limit.txt")))
                 .isEqualTo(new CleanerLimit(new MirrorRef("west", 17), List.of(1_200L, 0L, 7L)));
@@ -239,7 +253,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FOURTH, FIFTH})
+    @ValueSource(strings = {FOURTH, FIFTH, SIXTH})
     void rpoLimits(String release) throws IOException {
         List<String> stored = Files.readAllLines(sample(release, "rpo-limits.txt"));
         List<String> principals = List.of("User:CN=east-1,O=Shop", "User:mirror");
@@ -255,7 +269,7 @@ final class StoredFormatsTest {
 
     /** The two clusters of a limit are upgraded at different times, and a misread confirmation closes the source. */
     @ParameterizedTest
-    @ValueSource(strings = {FOURTH, FIFTH})
+    @ValueSource(strings = {FOURTH, FIFTH, SIXTH})
     void rpoConfirmations(String release) throws IOException {
         byte[] request = Files.readAllBytes(sample(release, "rpo-confirmations.bin"));
         Confirmations sent = new Confirmations(
@@ -272,22 +286,24 @@ final class StoredFormatsTest {
         assertThat(receipt.toBytes()).isEqualTo(response);
     }
 
-    @Test
-    void rpoTermsAndConfirmedTimes() throws IOException {
-        String stored = line(FIFTH, "rpo-terms.txt");
+    @ParameterizedTest
+    @ValueSource(strings = {FIFTH, SIXTH})
+    void rpoTermsAndConfirmedTimes(String release) throws IOException {
+        String stored = line(release, "rpo-terms.txt");
         assertThat(Limit.parse(stored))
                 .returns(new Limit.Terms(true, 600_000, true), Limit::terms)
                 .returns(List.of("User:mirror"), Limit::principals)
                 .returns(stored, Limit::toText);
-        assertThat(ConfirmedTimes.stored(line(FIFTH, "confirmed-times.txt")).entries())
+        assertThat(ConfirmedTimes.stored(line(release, "confirmed-times.txt")).entries())
                 .containsExactly(
                         new ConfirmedTimes.Entry(new ConfirmedTimes.Stamp(1_790_000_000_000L, 250), Set.of(0, 9)),
                         new ConfirmedTimes.Entry(new ConfirmedTimes.Stamp(1_789_999_990_000L, 0), Set.of(1)));
     }
 
-    @Test
-    void offsetGaps() throws IOException {
-        Recorded stop = exportedStop(FIFTH, "clicks");
+    @ParameterizedTest
+    @ValueSource(strings = {FIFTH, SIXTH})
+    void offsetGaps(String release) throws IOException {
+        Recorded stop = exportedStop(release, "clicks");
         assertThat(stop.isUnmarked()).isFalse();
         assertThat(stop.openedAt()).isEqualTo(1_000_006);
         assertThat(stop.memory().offsetGaps().afterStop(5, stop.mark()).source())
@@ -295,21 +311,83 @@ final class StoredFormatsTest {
     }
 
     /** No field says that the mark was omitted: the stored offset of the mark is below LMO. */
-    @Test
-    void unmarkedStops() throws IOException {
-        Recorded stop = exportedStop(FIFTH, "schemas");
+    @ParameterizedTest
+    @ValueSource(strings = {FIFTH, SIXTH})
+    void unmarkedStops(String release) throws IOException {
+        Recorded stop = exportedStop(release, "schemas");
         assertThat(stop.isUnmarked()).isTrue();
         assertThat(stop.openedAt()).isEqualTo(5);
         assertThat(stop.memory().offsetGaps()).isEqualTo(OffsetGaps.NONE);
     }
 
-    private static Recorded exportedStop(String release, String topic) throws IOException {
+    @Test
+    void missedTruncations() throws IOException {
+        List<String> stored = Files.readAllLines(sample(SIXTH, "missed-truncations.txt"));
+        SortedMap<Integer, KnownReplicas> partitions =
+                MissedTruncationsText.addTo(KnownReplicasText.parse(stored.get(0)), stored.get(1));
+        assertThat(partitions.values())
+                .extracting(known -> Map.copyOf(known.missed()))
+                .containsExactly(
+                        Map.of(3, List.of(new KnownReplicas.Missed(12, 40), new KnownReplicas.Missed(14, 90))),
+                        Map.of(2, List.of(new KnownReplicas.Missed(7, 5_000_000_000L))));
+        assertThat(MissedTruncationsText.of(partitions)).isEqualTo(stored.get(1));
+    }
+
+    /** Bridges of different releases exchange these during a rolling upgrade. */
+    @Test
+    void truncationQueries() throws IOException {
+        List<String> stored = Files.readAllLines(sample(SIXTH, "truncation-query.txt"));
+        TruncationQuery query =
+                new TruncationQuery(TruncationQuery.Scope.PREPARE, new Truncation(new UUID(1, 2), 3, 40), 12);
+        Obstacle response = new Obstacle(Obstacle.Kind.FROM_SCRATCH, "compacted up to 90");
+        assertThat(TruncationQuery.parse(stored.get(0))).isEqualTo(query);
+        assertThat(Obstacle.parse(stored.get(1))).isEqualTo(response);
+        assertThat(stored).containsExactly(query.toName(), response.toText());
+    }
+
+    @Test
+    void divergenceProofs() throws IOException {
+        assertThat(exported(SIXTH, "export-every-type.jsonl", RecordValue.MirrorPartitionState.class))
+                .extracting(partition -> partition.state().memory().continuity())
+                .contains(new Continuity(new Continuity.Proof(60, 5, 12), 2_500, 40));
+    }
+
+    @Test
+    void replicaOrders() throws IOException {
+        assertThat(exported(SIXTH, "export-every-type.jsonl", ReplicaOrder.class))
+                .containsExactly(
+                        new ReplicaOrder("orders", List.of(1, 2, 3), List.of(2, 1, 3), List.of(3, 2, 1), 4_000));
+    }
+
+    @Test
+    void readinessReports() throws IOException {
+        String stored = line(SIXTH, "readiness-item.json");
+        ReadinessItem item = ReadinessCodec.decode(Map.of("acls", stored), Precaution.ACLS);
+        assertThat(item.settings()).containsEntry("acls.sync.enabled", "true");
+        requireKept(
+                "acls",
+                JSON.readTree(stored),
+                JSON.readTree(
+                        ReadinessCodec.encode(Map.of(Precaution.ACLS, item)).get("acls")));
+    }
+
+    private static <T> List<T> exported(String release, String file, Class<T> type) throws IOException {
         ExportFormat format = new ExportFormat();
-        List<String> lines = Files.readAllLines(sample(release, "export-of-a-cluster.jsonl"));
+        List<String> lines = Files.readAllLines(sample(release, file));
+        List<T> values = new ArrayList<>();
         for (String line : lines.subList(1, lines.size())) {
-            if (format.record(line).value() instanceof RecordValue.MirrorPartitionState partition
-                    && partition.topic().equals(topic)
-                    && partition.state().state() == StateName.STOPPED) {
+            RecordValue value = format.record(line).value();
+            if (type.isInstance(value)) {
+                values.add(type.cast(value));
+            }
+        }
+        return values;
+    }
+
+    private static Recorded exportedStop(String release, String topic) throws IOException {
+        for (RecordValue.MirrorPartitionState partition :
+                exported(release, "export-of-a-cluster.jsonl", RecordValue.MirrorPartitionState.class)) {
+            if (partition.topic().equals(topic) && partition.state().state() == StateName.STOPPED) {
                 return partition.state();
             }
         }
@@ -321,7 +399,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {SECOND, THIRD, FOURTH, FIFTH})
+    @ValueSource(strings = {SECOND, THIRD, FOURTH, FIFTH, SIXTH})
     void mirrorDefinitions(String release) throws IOException {
         String stored = Files.readString(sample(release, "mirrors.yaml"));
         List<MirrorDefinition> mirrors = MirrorsFile.read("mirrors.yaml", stored, Set.of());
