@@ -39,7 +39,7 @@ jobs:
       - name: .ci/run ${{ inputs.shard }}
         env:
           SHARD: ${{ inputs.shard }}
-        run: sudo --preserve-env --set-home env "PATH=$PATH" .ci/run ${SHARD:+"$SHARD"}
+        run: sudo --preserve-env --set-home env "PATH=$PATH" .ci/run --long ${SHARD:+"$SHARD"}
       - name: Collect reports and logs
         if: failure()
         run: |

@@ -27,6 +27,7 @@ final class ShardPassesTest {
                 >it/target/failsafe-reports/TEST-A.xml
             echo "$*" | sed -n 's/.*-Dtest.groups=\\([a-z]*\\).*/\\1/p' >>it/target/shards
             case $* in *-Pprebuilt*) echo reused ;; *) echo built ;; esac >>it/target/builds
+            echo "${KMIRRORD_TEST_TURN:-long}" >>it/target/turns
             eval "${DURING:-}"
             """;
 
@@ -67,7 +68,7 @@ final class ShardPassesTest {
         assertThat(status("two").get(3)).containsOnlyDigits();
         assertThat(status("two").get(4)).isEqualTo("0");
         assertThat(clone.resolve(".ci/durations/two")).hasContent("A 1");
-        assertThat(status("three")).containsExactly("three", "-", "never", "-", "-");
+        assertThat(status("three")).containsExactly("three", "-", "never", "-", "-", "-");
 
         Files.writeString(clone.resolve("code"), "changed");
         commit();
@@ -84,7 +85,7 @@ final class ShardPassesTest {
         Files.writeString(passes, earlier);
         assertThat(run(List.of(variable), "one").exitCode()).isOne();
         assertThat(passes).hasContent(earlier);
-        assertThat(status("one")).containsExactly("one", "0123456789ab", "2026-01-01T00:00:00Z", "7", "unknown");
+        assertThat(status("one")).containsExactly("one", "0123456789ab", "2026-01-01T00:00:00Z", "7", "unknown", "-");
     }
 
     @ParameterizedTest
@@ -146,6 +147,48 @@ final class ShardPassesTest {
         assertThat(Tool.output(history, "due")).contains("three");
         commit();
         assertThat(Tool.output(history, "due")).contains("three");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"due", "unproven"})
+    void aPageInvalidatesOnlyTheShardsThatReadIt(String query) throws IOException, InterruptedException {
+        String history = clone.resolve(".ci/history").toString();
+        write(".ci/inputs", "one docs/guide.md\nthree lab docs/guide.md\n");
+        commit();
+        run(List.of(), "--round");
+        write("README.md", "");
+        write("lab/README.md", "");
+        commit();
+        assertThat(Tool.output(history, query)).isEmpty();
+
+        write("docs/guide.md", "");
+        assertThat(Tool.output(history, query).lines()).containsExactlyInAnyOrder("one", "three");
+        commit();
+        assertThat(Tool.output(history, query).lines()).containsExactlyInAnyOrder("one", "three");
+
+        run(List.of(), "one");
+        write("cli/Other.java", "");
+        assertThat(Tool.output(history, query).lines()).contains("one");
+    }
+
+    @Test
+    void onlyAPassAdvancesTheTurnAndAReleaseNeedsTheLongForm() throws IOException, InterruptedException {
+        write("tests/OneIT.java", "@Tag(\"one\")\nExtent.current()\n");
+        write(".ci/inputs", "@release three\n");
+        commit();
+        Path turns = clone.resolve("it/target/turns");
+
+        assertThat(run(List.of(), "--round").output()).contains("Due: push one two\n");
+        run(List.of("DURING=exit 1"), "one");
+        run(List.of(), "one");
+        assertThat(Files.readAllLines(turns)).containsExactly("long", "0", "long", "1", "1");
+        assertThat(run(List.of(), "--round").output()).contains("No shard is due");
+
+        Files.delete(turns);
+        assertThat(run(List.of("KMIRRORD_TEST_TURN=2"), "--release").output()).contains("Due: three one\n");
+        run(List.of(), "--long", "one");
+        assertThat(Files.readAllLines(turns)).containsExactly("long", "long", "long");
+        assertThat(run(List.of(), "--release").output()).contains("No shard is due");
     }
 
     @Test

@@ -102,11 +102,36 @@ final class TiersTest {
         addPaths(ROOT, paths);
         String inputs = Files.readString(ROOT.resolve(".ci/inputs"));
         assertThat(found("(?m)^(\\w+) ", inputs)).isNotEmpty().isSubsetOf(SHARDS);
-        assertThat(found(" (\\S+)", inputs.replaceAll("#.*", "")))
+        assertThat(found("(?m)^@release +(.*)", inputs).get(0).split(" ", -1)).isSubsetOf(SHARDS);
+        assertThat(found(" (\\S+)", inputs.replaceAll("[#@].*", "")))
                 .isNotEmpty()
                 .allMatch(input -> paths.stream()
                         .anyMatch(Pattern.compile(input.replace(".", "\\.").replace("*", ".*"))
                                 .asMatchPredicate()));
+    }
+
+    /** Other Markdown files make no shard due. The tests of the first two tiers run after every change anyway. */
+    @Test
+    void everyPageThatATestOfAShardReadsIsOneOfItsInputs() throws IOException {
+        String inputs = Files.readString(ROOT.resolve(".ci/inputs"));
+        for (Source source : SOURCES) {
+            List<String> pages = found("(?:Path\\.of|follow)\\([^;()]*?([\\w-]+\\.md)\"", source.text());
+            for (String shard : source.classTags()) {
+                if (!shard.equals(FIRST_TIER) && !shard.equals("push")) {
+                    String listed = String.join(" ", found("(?m)^" + shard + " (.*)", inputs));
+                    assertThat(pages).as("pages of %s in .ci/inputs", source).allMatch(listed::contains);
+                }
+            }
+        }
+    }
+
+    /** Anywhere else, .ci/history would not find the short form, and every round would run the long one. */
+    @Test
+    void onlyAClassWithTheTagOfAShardHasAShortForm() {
+        assertThat(SOURCES)
+                .filteredOn(source -> source.text().contains("\nimport io.kmirrord.testkit.junit.Extent;"))
+                .isNotEmpty()
+                .allMatch(source -> source.classTags().stream().anyMatch(SHARDS::contains));
     }
 
     private static void addPaths(Path folder, List<String> paths) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kmirrord.testkit.junit.Clusters;
+import io.kmirrord.testkit.junit.Extent;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -46,13 +47,17 @@ final class ClaimsIT {
 
     static Stream<Long> seeds() {
         Long minutes = Long.getLong("claims.minutes");
-        String pinned = minutes == null ? String.join(",", SEEDS, ADMIN_SEEDS, OUTAGE_SEEDS) : "";
+        String pinned = minutes == null ? String.join(",", share(SEEDS), share(ADMIN_SEEDS), share(OUTAGE_SEEDS)) : "";
         Stream<Long> selected = Stream.of(
                         System.getProperty("claims.seeds", pinned).split(","))
                 .filter(seed -> !seed.isEmpty())
                 .map(Long::valueOf)
                 .sorted(Comparator.comparing(ClaimsIT::layout));
         return minutes == null ? selected : Stream.concat(selected, newSeeds(minutes));
+    }
+
+    private static String share(String seeds) {
+        return String.join(",", Extent.current().share(List.of(seeds.split(",", -1)), 3));
     }
 
     private static Stream<Long> newSeeds(long minutes) {

@@ -11,6 +11,7 @@ import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.compare.Offsets;
 import io.kmirrord.testkit.compare.PartitionComparison;
 import io.kmirrord.testkit.junit.Clusters;
+import io.kmirrord.testkit.junit.Extent;
 import io.kmirrord.testkit.workload.PartitionReport;
 import io.kmirrord.testkit.workload.TopicReport;
 import io.kmirrord.testkit.workload.Workload;
@@ -59,10 +60,13 @@ class ByteEqualityIT {
         topics = reports.stream().map(TopicReport::topic).toList();
     }
 
-    /** Each version with combined controllers, and with a quorum of dedicated ones. */
+    /** Each version with combined controllers, and with a quorum of dedicated ones. The short form alternates between the two. */
     static Stream<Arguments> theOthers() {
         return Versions.DESTINATIONS.stream()
-                .flatMap(version -> Stream.of(Arguments.of(version, 0), Arguments.of(version, CONTROLLERS)));
+                .flatMap(version ->
+                        Extent.current()
+                                .share(List.of(Arguments.of(version, 0), Arguments.of(version, CONTROLLERS)), 2)
+                                .stream());
     }
 
     @Test

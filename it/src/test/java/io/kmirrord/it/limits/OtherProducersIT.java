@@ -10,6 +10,7 @@ import io.kmirrord.it.fixture.Records;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.compare.Offsets;
 import io.kmirrord.testkit.junit.Clusters;
+import io.kmirrord.testkit.junit.Extent;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +34,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Tag("speed")
 class OtherProducersIT {
-    private static final int ROUNDS = Integer.getInteger("limits.rounds", 3);
+    private static final int ROUNDS =
+            Integer.getInteger("limits.rounds", Extent.current().choose(1, 3));
     private static final int RECORDS = Integer.getInteger("limits.records", 500_000);
     private static final Duration PHASE = Duration.ofSeconds(Integer.getInteger("limits.seconds", 10));
     private static final Duration COPIED = Duration.ofMinutes(10);

@@ -25,6 +25,7 @@ import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.cluster.NodeOptions;
 import io.kmirrord.testkit.junit.Clusters;
+import io.kmirrord.testkit.junit.Extent;
 import io.kmirrord.testkit.mirror.DaemonProcess;
 import io.kmirrord.testkit.process.Poll;
 import java.io.IOException;
@@ -46,6 +47,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Desired states hold: across restarts of everything, moves of the state topic, and daemons that stay away. */
 @Tag("recovery")
@@ -86,17 +89,15 @@ class DesiredStatesIT {
         fixture.awaitMirrored(List.of(topic));
     }
 
-    @Test
-    void pausedAndStoppedStayWhateverMovesTheStateTopic() {
-        moveTheStateTopic("paused", "stopped", STATE_MOVES);
+    static List<Integer> stateMoves() {
+        return Extent.current().choose(List.of(STATE_MOVES), List.of(STATE_MOVES, MANY_STATE_MOVES));
     }
 
-    @Test
-    void pausedAndStoppedStayThroughAHundredMovesOfTheStateTopic() {
-        moveTheStateTopic("long-paused", "long-stopped", MANY_STATE_MOVES);
-    }
-
-    private static void moveTheStateTopic(String paused, String stopped, int moves) {
+    @ParameterizedTest(name = "{0} moves")
+    @MethodSource("stateMoves")
+    void pausedAndStoppedStayWhateverMovesTheStateTopic(int moves) {
+        String paused = "paused-" + moves;
+        String stopped = "stopped-" + moves;
         mirror(paused, 2);
         mirror(stopped, 2);
         fixture.mirrors().request(MIRROR, List.of(paused), Desired.PAUSED);

@@ -7,6 +7,7 @@ import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Sites;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.testkit.junit.Clusters;
+import io.kmirrord.testkit.junit.Extent;
 import io.kmirrord.testkit.mirror.DaemonProcess;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -17,8 +18,10 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** SIGKILL of whatever comes up, again and again, under load: the desired state is reached in the end, and no byte differs. */
 @Tag("recovery")
@@ -38,17 +41,14 @@ class KillLoopIT {
         fixture = Sites.twoToThree(CLUSTERS, List.of("kills", "more-kills"));
     }
 
-    @Test
-    void sixKillsOfTwelvePartitions() throws Exception {
-        kill("kills", 12, 6);
+    static List<Arguments> sizes() {
+        Arguments small = Arguments.of("kills", 12, 6);
+        return Extent.current().choose(List.of(small), List.of(small, Arguments.of("more-kills", 60, 60)));
     }
 
-    @Test
-    void sixtyKillsOfSixtyPartitions() throws Exception {
-        kill("more-kills", 60, 60);
-    }
-
-    private static void kill(String topic, int partitions, int kills) throws Exception {
+    @ParameterizedTest(name = "{2} kills, {1} partitions")
+    @MethodSource("sizes")
+    void noKillChangesAByte(String topic, int partitions, int kills) throws Exception {
         Random random = new Random(SEED);
         Victims victims = new Victims(fixture, random);
         Map<Victims.Kind, Integer> killed = new EnumMap<>(Victims.Kind.class);

@@ -15,6 +15,7 @@ import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.fault.FaultLink;
 import io.kmirrord.testkit.junit.Clusters;
+import io.kmirrord.testkit.junit.Extent;
 import io.kmirrord.testkit.mirror.DaemonProcess;
 import io.kmirrord.testkit.process.Poll;
 import java.io.IOException;
@@ -41,7 +42,7 @@ class SourceLossIT {
     /** Follows a source that lost records by an unclean election. */
     private static final String FOLLOWER = "follower";
 
-    private static final Duration AWAY = Duration.ofMinutes(10);
+    private static final Duration AWAY = Duration.ofMinutes(Extent.current().choose(1, 10));
     private static final int COPIED = 200;
 
     @RegisterExtension
@@ -173,7 +174,7 @@ class SourceLossIT {
 
     /** Also what had not begun to be copied yet. */
     @Test
-    void aSourceThatIsAwayForTenMinutesIsReadAgainByItself() {
+    void aSourceThatIsAwayForLongIsReadAgainByItself() {
         Map<String, String> patient = new HashMap<>(throughTheLink());
         patient.put("replication.factor", "1");
         patient.put("retry.max.backoff.ms", "10000");

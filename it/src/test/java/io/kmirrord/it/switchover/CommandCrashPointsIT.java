@@ -10,6 +10,7 @@ import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.TwoSites;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
+import io.kmirrord.testkit.junit.Extent;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ final class CommandCrashPointsIT {
     }
 
     private static Stream<Arguments> before(String... steps) {
-        return Stream.of(Victim.values())
+        return Extent.current().share(List.of(Victim.values()), Victim.values().length).stream()
                 .filter(victim -> System.getProperty("victims", victim.name()).contains(victim.name()))
                 .flatMap(victim -> Stream.of(steps).map(step -> Arguments.of(victim, step)));
     }
