@@ -8,7 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waiting for a condition of another process, which cannot notify us. */
+/** Waiting for a condition of another process, which cannot notify us. A wait that times out prints its last {@link Observations}. */
 public final class Poll {
     private static final Duration STEP = Duration.ofMillis(50);
 
@@ -32,8 +32,10 @@ public final class Poll {
     /** The same for an expensive condition, with this pause between evaluations. */
     public static boolean until(Duration timeout, Duration pause, BooleanSupplier condition) {
         var deadline = System.nanoTime() + timeout.toNanos();
-        while (!condition.getAsBoolean()) {
+        Observations seen = new Observations();
+        while (!seen.evaluate(condition)) {
             if (System.nanoTime() - deadline >= 0) {
+                seen.printTimeout(timeout);
                 return false;
             }
             if (Thread.currentThread().isInterrupted()) {

@@ -15,7 +15,8 @@ final class Signals {
             return;
         }
         try {
-            var kill = new ProcessBuilder("kill", "-" + name, Long.toString(target.pid()))
+            // The builtin, because minimal images lack the program.
+            var kill = new ProcessBuilder("/bin/sh", "-c", "kill -s \"$0\" \"$1\"", name, Long.toString(target.pid()))
                     .redirectErrorStream(true)
                     .start();
             var output = new String(kill.getInputStream().readAllBytes(), Charset.defaultCharset());
@@ -23,7 +24,7 @@ final class Signals {
                 throw new IllegalStateException("kill -" + name + " " + target.pid() + " failed: " + output.strip());
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot run kill(1)", e);
+            throw new UncheckedIOException("cannot run /bin/sh to send a signal", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while sending " + name + " to " + target.pid(), e);
