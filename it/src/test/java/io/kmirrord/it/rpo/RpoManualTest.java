@@ -18,11 +18,13 @@ final class RpoManualTest {
     void aDowngradeAndAnUninstallReleaseTheLimitsFirst() throws IOException {
         assertThat(page("docs/runbooks/upgrade.md"))
                 .containsSubsequence(
-                        "## Downgrading",
-                        "| 0.4.0 |",
+                        "## Downgrading", "upgrade-notes.md", "an RPO limit can close", "--allow-downgrades");
+        assertThat(page("docs/reference/upgrade-notes.md"))
+                .containsSubsequence(
+                        "### Downgrading from 0.4.0",
                         "--release-after",
-                        "| 0.3.0 | [Release all RPO limits]",
-                        "--allow-downgrades");
+                        "### Downgrading from 0.3.0",
+                        "[Release all RPO limits]");
         assertThat(page("docs/runbooks/uninstall.md"))
                 .containsSubsequence("release all RPO limits", "this cluster enforces", "mirrorctl promote");
     }

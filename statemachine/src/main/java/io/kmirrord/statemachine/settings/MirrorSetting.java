@@ -66,7 +66,7 @@ public final class MirrorSetting {
             0,
             1_000,
             "Interval between the [rounds](daemon.md#rounds) in which new records are replicated. It saves CPU time and adds"
-                    + " to the RPO; `0` replicates immediately. [Older mirrors](reference/compatibility.md) default to `0`");
+                    + " to the RPO; `0` replicates immediately. [Older mirrors](reference/upgrade-notes.md#050) default to `0`");
 
     static final Setting<Integer> REPLICATION_FACTOR = TABLE.integer(
             "replication.factor",
