@@ -31,7 +31,9 @@ public record Configure(ChangeMode mode, ConfigEditPlan plan) implements Request
             Parameter.of(Field.REMOVE_EXCLUDE, "PATTERN", "Remove exclude patterns, spelled as config shows them."),
             Parameter.NO_WAIT,
             Parameter.TIMEOUT,
-            Parameter.DRY_RUN);
+            Parameter.DRY_RUN,
+            Parameter.flag(Field.ALL, "Show the effective value of every setting, including defaults.")
+                    .commandLineOnly());
 
     private static Configure of(Arguments given) {
         return new Configure(
