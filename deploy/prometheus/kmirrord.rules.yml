@@ -122,6 +122,15 @@ groups:
             min.insync.replicas: {{ $value }}
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordunderminisr
 
+      # The daemons have already waited for restarts and elections to pass.
+      - alert: KmirrordRehearsalFailed
+        expr: sum by (cluster, mirror, reason) (kmirrord_findings{code="REHEARSAL_FAILED"}) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "A failover of mirror {{ $labels.mirror }} could fail, reason {{ $labels.reason }}: mirrorctl check names the cause"
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordrehearsalfailed
+
       - alert: KmirrordMinIsrUnknown
         expr: sum by (cluster, mirror) (kmirrord_findings{code="MIN_ISR_UNKNOWN"}) > 0
         for: 15m

@@ -277,6 +277,21 @@ tests:
           - labels: 'ALERTS{alertname="KmirrordUnderMinIsr",alertstate="firing",mirror="west",severity="critical"}'
             value: 1
 
+  - name: KmirrordRehearsalFailed
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_findings{code="REHEARSAL_FAILED",reason="CONTROLLER_UNUSABLE",mirror="west",instance="e1:9464"}'
+        values: '0 0 1x20'
+    promql_expr_test:
+      - eval_time: 1m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 2m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordRehearsalFailed",alertstate="firing",mirror="west",reason="CONTROLLER_UNUSABLE",severity="critical"}'
+            value: 1
+
   - name: KmirrordMinIsrUnknown
     interval: 1m
     input_series:

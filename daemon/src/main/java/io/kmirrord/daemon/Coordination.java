@@ -42,6 +42,7 @@ import io.kmirrord.statemachine.assessment.RecoverySearch;
 import io.kmirrord.statemachine.settings.AllowedAddresses;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.RpoRules;
 import io.kmirrord.statetopic.StateTopic;
@@ -94,6 +95,7 @@ final class Coordination implements AutoCloseable {
     private final EngineSources sources = new EngineSources();
     private final ForgottenFences forgotten;
     private final HoldWatch holds;
+    private final Supplier<Rehearsal> rehearsal;
     private final GroupSettling settling;
     private final String stateTopic;
     private final Set<Integer> led = new HashSet<>();
@@ -107,8 +109,10 @@ final class Coordination implements AutoCloseable {
             StateWriter writer,
             AllowedAddresses addresses,
             SourceClients sourceClients,
-            NettyResources network) {
+            NettyResources network,
+            Supplier<Rehearsal> rehearsal) {
         this.topic = topic;
+        this.rehearsal = rehearsal;
         controller = new ControllerCalls(bridge, config.runtime().backoff(), GATHERING);
         StateTopicConfig impatient = config.destination().state().withTimeout(HEARTBEAT_TIMEOUT);
         heartbeats = StateClients.plainWriter(impatient, topic);
@@ -178,6 +182,7 @@ final class Coordination implements AutoCloseable {
                         forgotten::topics,
                         holds::topics,
                         holds::moved,
+                        rehearsal,
                         controller::supportsConsistentFailover,
                         config.runtime().heartbeatInterval(),
                         System::currentTimeMillis)

@@ -4,6 +4,7 @@ package io.kmirrord.daemon;
 import io.kmirrord.daemon.monitoring.metrics.DaemonSnapshot;
 import io.kmirrord.daemon.monitoring.metrics.PartitionRow;
 import io.kmirrord.daemon.partition.ActorStatus;
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.Recorded;
@@ -13,11 +14,13 @@ import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.RecoverySearch;
+import io.kmirrord.statemachine.assessment.Rehearsals;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
 import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecoveryPoint;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.Suspicion;
 import java.util.ArrayList;
@@ -113,6 +116,18 @@ final class DaemonFindings {
                 Assessment.of(own, nowMs).findings().stream()
                         .filter(finding -> finding.code() != FindingCode.MIN_ISR_UNKNOWN)
                         .toList()));
+        return findings;
+    }
+
+    /** Returns {@link #ofHolds}, and the findings of this daemon's rehearsal for each mirror that has running topics. */
+    static Map<String, List<Finding>> ofNode(StateView view, int nodeId, Rehearsal rehearsal) {
+        Map<String, List<Finding>> findings = ofHolds(view, nodeId);
+        for (String mirror : rehearsal.faults().isEmpty() ? List.<String>of() : view.mirrors()) {
+            if (view.topics(mirror).values().stream().anyMatch(topic -> topic.state() != Desired.STOPPED)) {
+                findings.computeIfAbsent(mirror, key -> new ArrayList<>())
+                        .addAll(new Rehearsals(mirror, Map.of(nodeId, rehearsal)).findings());
+            }
+        }
         return findings;
     }
 }

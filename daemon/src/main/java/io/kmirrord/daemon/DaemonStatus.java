@@ -8,6 +8,7 @@ import io.kmirrord.daemon.monitoring.metrics.MetricsSource;
 import io.kmirrord.daemon.monitoring.metrics.PartitionRow;
 import io.kmirrord.daemon.partition.ActorStatus;
 import io.kmirrord.daemon.partition.NodeWatch;
+import io.kmirrord.daemon.rehearsal.Rehearser;
 import io.kmirrord.daemon.verify.VerifyFigures;
 import io.kmirrord.daemon.writable.Activities;
 import io.kmirrord.daemon.writable.Activity;
@@ -17,6 +18,7 @@ import io.kmirrord.protocol.security.ClientCertificate;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Finding;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateTopic;
@@ -51,6 +53,7 @@ final class DaemonStatus implements MetricsSource {
 
     private volatile Supplier<List<String>> sourceNotes = List::of;
     private volatile Supplier<Map<String, Double>> rpoUsed = Map::of;
+    private volatile Supplier<Rehearsal> rehearsal = () -> Rehearsal.NONE;
     private volatile List<String> directoryProblems = List.of();
 
     /** @param certificate that the destination is shown */
@@ -108,6 +111,19 @@ final class DaemonStatus implements MetricsSource {
         sourceNotes = current;
     }
 
+    void rehearsal(Supplier<Rehearsal> current) {
+        rehearsal = current;
+    }
+
+    @Override
+    public List<String> faults() {
+        return rehearsal.get().faults().stream()
+                .filter(Rehearsal.Fault::lasting)
+                .map(Rehearser::explained)
+                .distinct()
+                .toList();
+    }
+
     void rpoUsed(Supplier<Map<String, Double>> current) {
         rpoUsed = current;
     }
@@ -152,20 +168,20 @@ final class DaemonStatus implements MetricsSource {
     private record Stored(
             Map<PartitionId, PartitionRow.Verified> verified,
             Map<String, Evidence> evidence,
-            Map<String, List<Finding>> holds) {
+            Map<String, List<Finding>> ofNode) {
         static final Stored NONE = new Stored(Map.of(), Map.of(), Map.of());
 
-        static Stored read(StateView view, List<ActorStatus> statuses, int nodeId, long nowMs) {
+        static Stored read(StateView view, List<ActorStatus> statuses, int nodeId, Rehearsal rehearsal, long nowMs) {
             Map<PartitionId, PartitionRow.Verified> verified = VerifyFigures.of(view, ActorStatus.ids(statuses), nowMs);
             return new Stored(
                     verified,
                     DaemonFindings.evidence(view, statuses, verified, nowMs),
-                    DaemonFindings.ofHolds(view, nodeId));
+                    DaemonFindings.ofNode(view, nodeId, rehearsal));
         }
 
         Map<String, List<Finding>> findings(long nowMs) {
             Map<String, List<Finding>> all = new HashMap<>(DaemonFindings.ofPartitions(evidence, nowMs));
-            holds.forEach((mirror, more) -> all.merge(
+            ofNode.forEach((mirror, more) -> all.merge(
                     mirror,
                     more,
                     (one, two) -> Stream.concat(one.stream(), two.stream()).toList()));
@@ -181,7 +197,7 @@ final class DaemonStatus implements MetricsSource {
         int nodeId = greeting == null ? -1 : greeting.nodeId();
         CompletableFuture<Stored> read = present == null
                 ? CompletableFuture.completedFuture(Stored.NONE)
-                : present.read(view -> Stored.read(view, statuses, nodeId, nowMs))
+                : present.read(view -> Stored.read(view, statuses, nodeId, rehearsal.get(), nowMs))
                         .exceptionally(lost -> Stored.NONE);
         return read.thenApply(stored -> new Led(
                 statuses.stream()

@@ -9,10 +9,12 @@ import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
+import io.kmirrord.statemachine.assessment.Rehearsals;
 import io.kmirrord.statemachine.assessment.SourceEnd;
 import io.kmirrord.statemachine.verify.VerifyPass;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.Suspicion;
 import io.kmirrord.statetopic.PartitionProgress;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -87,7 +90,8 @@ public record Observation(
                         false));
             }
         }
-        return new Evidence(partitions, facts.notSynced(), coordinated(), nodes(), new Evidence.NotListed(NOT_QUERIED))
+        return new Evidence(
+                        partitions, reports(partitions), coordinated(), nodes(), new Evidence.NotListed(NOT_QUERIED))
                 .only(wanted)
                 .withoutOutdatedItems(name ->
                         !topics.getOrDefault(name, DestinationTopic.HIDDEN).isHidden());
@@ -214,6 +218,16 @@ public record Observation(
                 .filter(Objects::nonNull)
                 .min(Comparator.comparingLong(Coordinated::leaseAgeMs))
                 .orElse(null);
+    }
+
+    /** Adds the rehearsals of the working daemons while a partition has yet to open. */
+    private Map<String, RecordValue.SyncReport> reports(List<PartitionEvidence> partitions) {
+        Map<Integer, Rehearsal> byNode = new HashMap<>();
+        if (partitions.stream().anyMatch(one -> one.isActive() || one.state() != StateName.STOPPED)) {
+            brokers.forEach(node ->
+                    Optional.ofNullable(running(node)).ifPresent(heartbeat -> byNode.put(node, heartbeat.rehearsal())));
+        }
+        return new Rehearsals(facts.mirror(), byNode).addedTo(facts.notSynced());
     }
 
     private List<Evidence.Node> nodes() {

@@ -117,7 +117,7 @@ public record SourceCheckRequest(Invocation call, Duration timeout, boolean advi
                 "no response: "
                         + (problem.isEmpty() ? "the daemon is running but has not completed the check" : problem),
                 problem.isEmpty()
-                        ? "retry with a longer --timeout; daemons of earlier releases do not support this check"
+                        ? "read its /readyz and its log, then retry"
                         : "start the daemon on node " + node + ", or check its log if it is running");
     }
 }

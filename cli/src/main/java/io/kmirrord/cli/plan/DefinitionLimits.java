@@ -9,6 +9,7 @@ import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import java.time.Duration;
@@ -75,6 +76,15 @@ public final class DefinitionLimits {
                         " " + setting + " is unknown to the daemons on these nodes, which would stop replicating: "
                                 + Texts.some(older));
             }
+        }
+        List<String> withoutTopics = daemonsWithout(view, Rehearsal.CAPABILITY, next.atMs());
+        if (Precaution.dismissed(changed).contains(Precaution.TOPICS) && !withoutTopics.isEmpty()) {
+            throw CliError.BAD_SETTINGS.withRemedy(
+                    "upgrade these daemons, then retry",
+                    key.mirror(),
+                    " the item topics of " + Precaution.DISMISSED
+                            + " is unknown to the daemons on these nodes, which would stop replicating: "
+                            + Texts.some(withoutTopics));
         }
         long before = present.map(stored -> bytesOnceStarted(key, stored)).orElse(0L);
         long after = bytesOnceStarted(key, next);

@@ -10,10 +10,14 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.statemachine.assessment.Reasons;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -130,6 +134,23 @@ public final class GoalCheck {
             return new PartitionResult(goal.topic(), partition, name, GoalStatus.YES, "", "");
         }
         var reason = Reason.ofPartition(desired, partition, state, topic, heartbeats);
+        Optional<Rehearsal.Fault> fault = reason.isEmpty()
+                        && goal.desired() == Desired.STOPPED
+                        && partition < topic.leaders().size()
+                ? Stream.ofNullable(heartbeats.byNode().get(topic.leaders().get(partition)))
+                        .flatMap(heartbeat -> heartbeat.rehearsal().of(desired.mirror()).stream())
+                        .findFirst()
+                : Optional.empty();
+        if (fault.isPresent()) {
+            return new PartitionResult(
+                    goal.topic(),
+                    partition,
+                    name,
+                    GoalStatus.WAITING,
+                    fault.get().text(),
+                    Reasons.of(FindingCode.REHEARSAL_FAILED, fault.get().reason())
+                            .remedyFor(desired.mirror()));
+        }
         if (state == null || !isFailedSince(goal, desired, partition, state)) {
             return new PartitionResult(goal.topic(), partition, name, GoalStatus.WAITING, reason, "");
         }

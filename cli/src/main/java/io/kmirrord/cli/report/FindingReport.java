@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.assessment.Health;
 import io.kmirrord.statemachine.assessment.MirrorReports;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.RecoverySearch;
+import io.kmirrord.statemachine.assessment.Rehearsals;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.Plural;
 import java.util.List;
@@ -105,6 +106,7 @@ record FindingReport(
             case DISK_LOW -> "disk.floor.bytes stops replication into " + names;
             case UNDER_MIN_ISR -> partitions + " below min.insync.replicas";
             case BRIDGE_NOT_LINKED -> "the storage bridge is not linked on " + nodes;
+            case REHEARSAL_FAILED -> Rehearsals.text(finding, mirror.evidence());
             case DAEMON_DOWN -> "no working daemon on " + nodes;
             case NOT_IN_DESIRED_STATE -> partitions + " not in the desired state";
             case DRILL_RUNNING -> Plural.of(finding.count(), "topic") + " not replicated during a drill";

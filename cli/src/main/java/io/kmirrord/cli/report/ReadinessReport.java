@@ -63,7 +63,9 @@ public record ReadinessReport(
         List<Item> items = new ArrayList<>();
         new TreeMap<>(results).forEach((precaution, result) -> {
             Risk risk = result.risk();
-            boolean advised = !outage || risk.status() != Risk.Status.OPEN || precaution == Precaution.HEALTH;
+            boolean advised = !outage
+                    || risk.status() != Risk.Status.OPEN
+                    || !Precaution.ofCoordinator().contains(precaution);
             items.add(new Item(
                     precaution.word(),
                     risk.status(),

@@ -57,7 +57,10 @@ record ReadinessText(String mirror, ReadinessReport report, boolean all) {
                 item.steps().stream()
                         .limit(all ? Long.MAX_VALUE : STEPS)
                         .filter(shown::add)
-                        .forEach(step -> lines.add("      " + place(step.place()) + ": " + Commands.bare(step.text())));
+                        .forEach(step -> lines.add("      " + place(step.place()) + ": "
+                                + (step.place() == ReadinessItem.Place.ADVICE
+                                        ? step.text()
+                                        : Commands.bare(step.text()))));
             }
         }
         lines.add("");
@@ -72,7 +75,9 @@ record ReadinessText(String mirror, ReadinessReport report, boolean all) {
             lines.add("  " + Commands.bare(report.command()));
         }
         if (with(Risk.Status.OPEN).stream()
-                .anyMatch(item -> !item.remedy().isEmpty() && !item.item().equals(Precaution.HEALTH.word()))) {
+                .anyMatch(item -> !item.remedy().isEmpty()
+                        && Precaution.ofCoordinator().stream()
+                                .anyMatch(one -> one.word().equals(item.item())))) {
             lines.add("To accept a risk: "
                     + Commands.bare("mirrorctl config " + mirror + " --set " + Precaution.DISMISSED + "="
                             + with(Risk.Status.DISMISSED).stream()
@@ -128,6 +133,7 @@ record ReadinessText(String mirror, ReadinessReport report, boolean all) {
         return switch (place) {
             case SOURCE -> "on the source";
             case DESTINATION -> "on the destination";
+            case ADVICE -> "what to do";
             case PROFILE -> "merge into the source profile on every host";
         };
     }

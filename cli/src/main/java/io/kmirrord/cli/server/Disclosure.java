@@ -53,9 +53,9 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
 
     private static final Set<String> SENTENCES = words("detail difference includes message note problem uncounted");
 
-    /** The findings whose text quotes the coordinator's search, in every report. */
+    /** The findings whose text quotes the coordinator's search or a rehearsal, in every report. */
     private static final Set<FindingCode> QUOTING =
-            EnumSet.of(FindingCode.NO_RECOVERY_POINT, FindingCode.OLD_RECOVERY_POINT);
+            EnumSet.of(FindingCode.NO_RECOVERY_POINT, FindingCode.OLD_RECOVERY_POINT, FindingCode.REHEARSAL_FAILED);
 
     private static final Set<String> SHOWN_SETTINGS =
             Set.of(SourceSettings.PROFILE, TopicNames.PREFIX, TopicNames.SOURCE_PREFIX);

@@ -11,6 +11,7 @@ import io.kmirrord.cli.fake.Surveys;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.report.ReadinessReport;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
@@ -24,12 +25,14 @@ import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.ReadinessSummary;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.SourceProblem;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.testkit.junit.Golden;
 import io.kmirrord.testkit.mirror.StateValues;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -48,6 +51,11 @@ final class ReadinessCommandTest {
     private final Map<Precaution, ReadinessItem> items = new EnumMap<>(Precaution.class);
     private final Map<String, String> damagedDetails = new HashMap<>();
     private final Map<String, String> problems = new HashMap<>();
+    private final List<Rehearsal.Fault> faults = new ArrayList<>();
+    private final List<String> capabilities =
+            new ArrayList<>(List.of(Rehearsal.CAPABILITY, OffsetGaps.CAPABILITY, "ReadinessRequest"));
+    private boolean rehearses = true;
+    private long beat = 2;
 
     @BeforeEach
     void healthyMirror() {
@@ -59,6 +67,9 @@ final class ReadinessCommandTest {
         cluster.state.react(record -> {
             if (!(record.key() instanceof RecordKey.Request key) || record.value() == null) {
                 return List.of();
+            }
+            if (record.value() instanceof DaemonRequest.ReadinessRequest) {
+                rehearsed(rehearses ? key.requestId() : "earlier");
             }
             Map<String, String> details = ReadinessCodec.encode(items);
             details.putAll(damagedDetails);
@@ -73,6 +84,27 @@ final class ReadinessCommandTest {
                                     FakeCluster.NOW_MS,
                                     problems)));
         });
+    }
+
+    private void rehearsed(String requestId) {
+        for (int node : List.of(1, 2)) {
+            cluster.state.seed(new StateRecord(
+                    new RecordKey.Heartbeat(node),
+                    new RecordValue.Heartbeat(
+                            ++beat,
+                            "host-" + node,
+                            "0.6.0",
+                            true,
+                            FakeCluster.NOW_MS - 2_000,
+                            "",
+                            null,
+                            capabilities,
+                            Map.of("west", Samples.coordinated(2_000)),
+                            List.of(),
+                            List.of(),
+                            List.of(),
+                            new Rehearsal(List.of(requestId), faults))));
+        }
     }
 
     private void topic(String name) {
@@ -159,6 +191,7 @@ final class ReadinessCommandTest {
                 .resolvedBy(List.of(new ReadinessItem.Step(ReadinessItem.Place.SOURCE, "step of " + item)), Map.of()));
         assertThat(check(ExitCode.OK, ExitCode.PARTIAL))
                 .contains(Stream.of(Precaution.values())
+                        .filter(item -> item != Precaution.SOURCE && item != Precaution.REHEARSAL)
                         .map(item -> "  " + item.word() + ": ")
                         .toList())
                 .contains("More steps", "44 more results");
@@ -170,7 +203,7 @@ final class ReadinessCommandTest {
     void anUnreadableItemIsUnknown(String stored) {
         damagedDetails.put("users", stored);
         assertThat(check(ExitCode.OK, ExitCode.PARTIAL))
-                .contains("users (unknown)", "1 unknown, 14 ready", Risk.NOT_REPORTED.text());
+                .contains("users (unknown)", "1 unknown, 17 ready", Risk.NOT_REPORTED.text());
     }
 
     @Test
@@ -266,5 +299,44 @@ final class ReadinessCommandTest {
                         .out())
                 .contains("mirrorctl config west")
                 .doesNotContain("--cluster");
+    }
+
+    @Test
+    void aDaemonThatCannotUseTheSourceRulesOutReady() {
+        problems.put("connection", new SourceProblem("rejected", "correct the profile").stored());
+        assertThat(check(ExitCode.PARTIAL, ExitCode.PARTIAL))
+                .contains("Not ready for a disaster: 1 open", "  source: ");
+        assertThat(cluster.run("config", "west", "--set", "check.dismissed=source")
+                        .err())
+                .contains("accepted: one or more of health, topics");
+    }
+
+    @Test
+    void aNewFaultFailsTheCheckAndALastingOneIsAFinding() throws IOException {
+        faults.add(new Rehearsal.Fault("DIRECTORY_UNUSABLE", "north", "of another mirror", true));
+        check(ExitCode.OK, ExitCode.OK);
+        faults.add(new Rehearsal.Fault("BROKER_UNREACHABLE", "", "broker 3 does not respond", false));
+        assertThat(check(ExitCode.OK, ExitCode.PARTIAL)).contains("broker 3 does not respond");
+        assertThat(cluster.run("describe", "west").out()).contains("is healthy");
+        faults.set(
+                1,
+                new Rehearsal.Fault("CONTROLLER_UNUSABLE", "", "controller 9: it runs without a storage bridge", true));
+        Golden.check(
+                "check-failed-rehearsal.txt",
+                check(ExitCode.OK, ExitCode.PARTIAL)
+                        + cluster.run("describe", "west").out()
+                        + cluster.run("plan", "failover", "west").out());
+    }
+
+    @Test
+    void onlyADaemonWithoutTheCapabilityIsCalledOlder() {
+        rehearses = false;
+        assertThat(cluster.run("check", "west", "--timeout", "1s").out()).contains(Risk.NOT_REHEARSED.text());
+        capabilities.remove(Rehearsal.CAPABILITY);
+        assertThat(check(ExitCode.OK, ExitCode.PARTIAL)).contains(Risk.OLDER_DAEMONS.text());
+        assertThat(cluster.run("describe", "west").out()).contains("is healthy");
+        assertThat(cluster.run("config", "west", "--set", "check.dismissed=topics")
+                        .err())
+                .contains("the item topics", "would stop replicating");
     }
 }

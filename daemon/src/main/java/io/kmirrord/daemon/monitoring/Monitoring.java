@@ -52,7 +52,10 @@ public final class Monitoring implements AutoCloseable {
                     new MonitoringPages(
                             metrics::scrape,
                             () -> HealthChecks.liveness(queues, QUEUE_TIMEOUT),
-                            () -> HealthChecks.readiness(snapshots.current()),
+                            () -> Stream.concat(
+                                            HealthChecks.readiness(snapshots.current()).stream(),
+                                            engine.faults().stream())
+                                    .toList(),
                             () -> Stream.concat(
                                             HealthChecks.notes(snapshots.current()).stream(), engine.notes().stream())
                                     .toList(),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kmirrord.it.fixture.Console;
+import io.kmirrord.it.fixture.DaemonPages;
 import io.kmirrord.it.fixture.Leaders;
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Records;
@@ -38,7 +39,7 @@ final class ReassignedLeaderIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    void leadershipMovesAndTheReassignmentsStillReachTheirTargets() {
+    void leadershipMovesAndTheReassignmentsStillReachTheirTargets() throws Exception {
         MirrorFixture fixture =
                 MirrorFixture.start(CLUSTERS, Sites.oneBroker(), Sites.destination(), List.of(), Map.of());
         Admin admin = fixture.destinationOffsets().admin();
@@ -66,6 +67,9 @@ final class ReassignedLeaderIT {
         assertThat(failover.exitCode()).as(failover.toString()).isZero();
         Records.write(fixture.destination(), TOPIC, 2, 10);
 
+        assertThat(DaemonPages.read(fixture.daemons().beside(2), "/readyz"))
+                .as("an absent node fails no rehearsal")
+                .contains("\"ok\"");
         fixture.destination().node(3).start();
         soon().untilAsserted(() -> assertThat(replicas(admin)).isEqualTo(TARGETS));
     }

@@ -35,12 +35,15 @@ final class SecuredDestination {
 
     private final ClusterSecurity security;
     private final KafkaCluster cluster;
+    private final Bridges bridges;
     private final AclTable acls;
     private final DaemonProcess daemon;
     private final ProfileFiles profiles;
     private final Map<String, String> files = new HashMap<>();
 
-    private SecuredDestination(Clusters clusters, ClusterSecurity security, KafkaCluster cluster, Daemons daemons) {
+    private SecuredDestination(
+            Clusters clusters, ClusterSecurity security, KafkaCluster cluster, Bridges bridges, Daemons daemons) {
+        this.bridges = bridges;
         this.security = security;
         this.cluster = cluster;
         this.daemon = daemons.beside(cluster.brokers().get(0).id());
@@ -83,7 +86,7 @@ final class SecuredDestination {
         Daemons daemons = clusters.manage(
                 new Daemons(cluster, bridges, cluster.dir().resolve("daemons"), JavaCommand.ownClassPath(), settings));
         daemons.start();
-        return new SecuredDestination(clusters, security, cluster, daemons);
+        return new SecuredDestination(clusters, security, cluster, bridges, daemons);
     }
 
     KafkaCluster cluster() {
@@ -93,6 +96,14 @@ final class SecuredDestination {
     /** As the super user sees and changes them. */
     AclTable acls() {
         return acls;
+    }
+
+    Bridges bridges() {
+        return bridges;
+    }
+
+    ClusterSecurity security() {
+        return security;
     }
 
     DaemonProcess daemon() {

@@ -44,6 +44,10 @@ public enum FindingCode {
             Health.CRITICAL,
             "a broker without the storage bridge neither fences nor opens partitions",
             "stop the broker; its log names the cause, such as an unsupported Kafka version or another Java agent"),
+    REHEARSAL_FAILED(
+            Health.CRITICAL,
+            "a failover could fail, because its rehearsal did",
+            "run `mirrorctl check MIRROR` for the cause and its remedy"),
     RPO_AT_RISK(
             Health.WARNING,
             "the source has used half of its RPO limit",
@@ -108,7 +112,7 @@ public enum FindingCode {
     LAG_UNKNOWN(
             Health.UNKNOWN,
             "the source has not confirmed its end offset recently",
-            "retry in a few seconds; daemons of older releases do not report confirmations"),
+            "retry in a few seconds; if it persists, run `mirrorctl check MIRROR`"),
     MIN_ISR_UNKNOWN(
             Health.UNKNOWN,
             "the ISR or min.insync.replicas could not be read",
@@ -116,7 +120,7 @@ public enum FindingCode {
     SYNC_UNKNOWN(
             Health.UNKNOWN,
             "no coordinator has reported a completed sync",
-            "retry in a few seconds; daemons of older releases do not report their syncs");
+            "retry in a few seconds; if it persists, run `mirrorctl check MIRROR`");
 
     private final Health severity;
     private final String meaning;

@@ -21,7 +21,7 @@ public final class MirrorReports {
 
     static final String DRILL = "drill";
 
-    /** Subjects that report an unfinished operation, an RPO limit or a disk, and no item that a sync skipped. */
+    /** Subjects that report an unfinished operation, an RPO limit, a disk or a rehearsal, and no item that a sync skipped. */
     static final Map<String, FindingCode> OPERATIONS = Map.of(
             UnfinishedSwitchover.SUBJECT,
             FindingCode.SWITCHOVER_UNFINISHED,
@@ -29,6 +29,8 @@ public final class MirrorReports {
             FindingCode.DISK_LOW,
             DRILL,
             FindingCode.DRILL_RUNNING,
+            Rehearsals.SUBJECT,
+            FindingCode.REHEARSAL_FAILED,
             RpoEvidence.EXCEEDED,
             FindingCode.RPO_EXCEEDED,
             RpoEvidence.RELEASED,
@@ -75,7 +77,7 @@ public final class MirrorReports {
         return new RecordValue.SyncReport(items, report.counts(), report.atMs());
     }
 
-    private static void add(Map<String, RecordValue.SyncReport> reports, String subject, List<Skipped> items) {
+    static void add(Map<String, RecordValue.SyncReport> reports, String subject, List<Skipped> items) {
         if (items.isEmpty()) {
             return;
         }

@@ -56,6 +56,7 @@ public enum MoveRule {
             BLOCKS,
             REPORTED,
             "a broker without the storage bridge neither fences nor opens partitions"),
+    NO_FAILOVER(REPORTED, BLOCKS, BLOCKS, REPORTED, "the partitions may stay read-only until the cause is removed"),
     DRILL(
             IRRELEVANT,
             BLOCKS,
@@ -139,7 +140,7 @@ public enum MoveRule {
     public Consequence consequence() {
         return switch (this) {
             case MISSING -> Consequence.UNAVAILABLE;
-            case NOT_READY, NO_FENCE -> Consequence.NOT_READY;
+            case NOT_READY, NO_FENCE, NO_FAILOVER -> Consequence.NOT_READY;
             case HELD -> Consequence.SOURCE_CLOSED;
             case WIDER, DAMAGED, HARMFUL_CONFIG, DIVERGED, DRILL -> Consequence.DIFFERENT;
             case FAILED, PAUSED, NO_SOURCE, TWO_WRITERS, LAG -> Consequence.BEHIND;
@@ -151,6 +152,10 @@ public enum MoveRule {
 
     /** Returns whether routine events such as elections cause the finding, so that a planned move waits for its end. */
     public boolean isTransient() {
-        return this == NOT_READY || this == NO_SOURCE || this == SYNC_FAILED || this == UNVERIFIED;
+        return this == NOT_READY
+                || this == NO_FAILOVER
+                || this == NO_SOURCE
+                || this == SYNC_FAILED
+                || this == UNVERIFIED;
     }
 }

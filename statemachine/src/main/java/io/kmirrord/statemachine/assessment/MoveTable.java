@@ -77,6 +77,7 @@ public final class MoveTable {
             case SOURCE_UNREACHABLE -> MoveRule.NO_SOURCE;
             case NOT_SYNCED -> MoveRule.NOT_COMPARED;
             case BRIDGE_NOT_LINKED -> MoveRule.NO_FENCE;
+            case REHEARSAL_FAILED -> MoveRule.NO_FAILOVER;
             case DRILL_RUNNING -> MoveRule.DRILL;
             case SWITCHOVER_UNFINISHED -> MoveRule.HELD;
             case WRITTEN_AT_SOURCE -> MoveRule.TWO_WRITERS;

@@ -48,10 +48,12 @@ public record ReadinessItem(
         SOURCE,
         DESTINATION,
         /** The source profile on every daemon's host. */
-        PROFILE
+        PROFILE,
+        /** No single place: the step is a sentence. */
+        ADVICE
     }
 
-    /** A shell command without its connection options, or a line of the source profile. */
+    /** A shell command without its connection options, a line of the source profile, or advice. */
     public record Step(Place place, String text) {
         public Step {
             Objects.requireNonNull(place);

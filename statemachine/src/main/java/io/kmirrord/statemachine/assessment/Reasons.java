@@ -39,6 +39,7 @@ public final class Reasons {
     public static Row of(FindingCode code, String reason) {
         Optional<Row> specific = switch (code) {
             case PARTITION_FAILED -> ofFailure(reason);
+            case REHEARSAL_FAILED -> RehearsalReason.row(reason);
             case TOPIC_MISSING, DISCOVERY_STALE -> ofDiscovery(reason, MoveTable.of(code));
             case NOT_SYNCED ->
                 NO_SUCH_TOPIC.contains(reason) ? ofDiscovery(reason, MoveRule.SURROUNDINGS) : ofSync(reason);

@@ -12,6 +12,15 @@ public enum Risk {
             Status.OPEN,
             "the mirror has findings, so a failover could be incomplete",
             "follow the advice of `mirrorctl describe MIRROR`"),
+    SOURCE_UNUSABLE(
+            Status.OPEN,
+            "not every daemon can use the source, so replication could stop",
+            "resolve the problems in the table"),
+    REHEARSAL_FAILED(Status.OPEN, "a failover could fail", "remove each cause, and check again"),
+    FORGOTTEN_TOPICS(
+            Status.OPEN,
+            "synced groups also read topics that no mirror has",
+            "add them with `mirrorctl start MIRROR --topics TOPIC`, or exclude them with `mirrorctl config MIRROR --add-exclude TOPIC`"),
     TORN_TRANSACTIONS(
             Status.OPEN,
             "a failover would keep parts of transactions",
@@ -125,6 +134,12 @@ public enum Risk {
             Status.UNKNOWN,
             "the evidence of the mirror's health is incomplete",
             "run `mirrorctl describe MIRROR` for the reason"),
+    NOT_REHEARSED(
+            Status.UNKNOWN,
+            "these daemons have not reported a rehearsal of the failover",
+            "start them; if they run, their /readyz names the cause, such as rejected credentials or no WRITE on the state topic"),
+    OLDER_DAEMONS(
+            Status.UNKNOWN, "these daemons run a release that does not rehearse the failover", "upgrade the daemons"),
     SOURCE_UNAVAILABLE(Status.UNKNOWN, "the source cannot be read", "retry when the daemons can use the source"),
     SOURCE_UNREAD(Status.UNKNOWN, "a request to the source failed", "retry; the coordinator's log has the error"),
     SOURCE_TOO_OLD(
@@ -148,7 +163,7 @@ public enum Risk {
     NO_COORDINATOR(
             Status.UNKNOWN,
             "the mirror's coordinator did not respond",
-            "check the daemons with `mirrorctl describe MIRROR`, or retry with a longer --timeout"),
+            "check the daemons with `mirrorctl describe MIRROR`, and retry"),
     OLDER_COORDINATOR(
             Status.UNKNOWN, "the mirror's coordinator runs a release without this report", "upgrade the daemons"),
     NOT_REPORTED(

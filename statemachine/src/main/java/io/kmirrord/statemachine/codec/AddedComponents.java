@@ -21,6 +21,7 @@ import io.kmirrord.statemachine.view.CutOwed;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.ReadinessSummary;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.RpoReport;
 import io.kmirrord.statemachine.view.Skipped;
@@ -53,6 +54,7 @@ final class AddedComponents {
             new Added(RecordValue.Heartbeat.class, "forgotten", List.of()),
             new Added(RecordValue.Heartbeat.class, "holds", List.of()),
             new Added(RecordValue.Heartbeat.class, "moved", List.of()),
+            new Added(RecordValue.Heartbeat.class, "rehearsal", Rehearsal.NONE),
             new Added(Coordinated.class, "pointAgeMs", -1),
             new Added(Coordinated.class, "readiness", ReadinessSummary.NONE),
             new Added(Memory.class, "gaps", Gaps.NONE),

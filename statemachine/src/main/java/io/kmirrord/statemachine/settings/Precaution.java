@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 /** An item of the readiness report, the most urgent first. Its {@link #word} is stored, printed and typed by operators. */
 public enum Precaution {
     HEALTH,
+    SOURCE,
+    REHEARSAL,
+    TOPICS,
     TRANSACTIONS,
     ORDER,
     ACLS,
@@ -35,19 +38,29 @@ public enum Precaution {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Returns the items that the coordinator evaluates. The health comes from the assessment that {@code describe} prints. */
+    /** Returns whether a mirror can be ready despite this item. */
+    public boolean isDismissible() {
+        return this != SOURCE && this != REHEARSAL;
+    }
+
+    /** Returns the items that the coordinator evaluates. The others come from the assessment and from every daemon. */
     public static Set<Precaution> ofCoordinator() {
-        return EnumSet.complementOf(EnumSet.of(HEALTH));
+        return EnumSet.complementOf(EnumSet.of(HEALTH, SOURCE, REHEARSAL));
     }
 
     /** Returns the items that a mirror's settings dismiss. No other setting needs to be valid. */
     public static Set<Precaution> dismissed(Map<String, String> config) {
         List<String> words = words(config.getOrDefault(DISMISSED, ""));
-        return Stream.of(values()).filter(item -> words.contains(item.word())).collect(Collectors.toSet());
+        return Stream.of(values())
+                .filter(item -> item.isDismissible() && words.contains(item.word()))
+                .collect(Collectors.toSet());
     }
 
     static List<String> parse(String text) {
-        List<String> accepted = Stream.of(values()).map(Precaution::word).toList();
+        List<String> accepted = Stream.of(values())
+                .filter(Precaution::isDismissible)
+                .map(Precaution::word)
+                .toList();
         if (!accepted.containsAll(words(text))) {
             throw new IllegalArgumentException(
                     "'" + text + "'; accepted: one or more of " + String.join(", ", accepted) + ", comma-separated");

@@ -417,7 +417,8 @@ public sealed interface RecordValue
             Map<String, Coordinated> coordinated,
             List<FencedTopic> forgotten,
             List<HeldTopics> holds,
-            List<String> moved)
+            List<String> moved,
+            Rehearsal rehearsal)
             implements RecordValue {
         public Heartbeat {
             allowedAddresses = allowedAddresses == null ? null : List.copyOf(allowedAddresses);
@@ -426,6 +427,36 @@ public sealed interface RecordValue
             forgotten = List.copyOf(forgotten);
             holds = List.copyOf(holds);
             moved = List.copyOf(moved);
+        }
+
+        /** Creates a heartbeat without a rehearsal. */
+        public Heartbeat(
+                long beat,
+                String host,
+                String daemonVersion,
+                boolean bridgeLinked,
+                long atMs,
+                String problem,
+                @Nullable List<String> allowedAddresses,
+                List<String> requests,
+                Map<String, Coordinated> coordinated,
+                List<FencedTopic> forgotten,
+                List<HeldTopics> holds,
+                List<String> moved) {
+            this(
+                    beat,
+                    host,
+                    daemonVersion,
+                    bridgeLinked,
+                    atMs,
+                    problem,
+                    allowedAddresses,
+                    requests,
+                    coordinated,
+                    forgotten,
+                    holds,
+                    moved,
+                    Rehearsal.NONE);
         }
 
         /** Creates a heartbeat that reports nothing but the daemon's problem. */

@@ -69,6 +69,12 @@ record CheckRun(Invocation call, Destination destination, Duration timeout) {
                     outcome.map(done -> ReadinessCodec.decode(done.details(), item))
                             .orElse(ReadinessItem.of(obstacle.orElse(Risk.NO_COORDINATOR))));
         }
+        items.put(Precaution.SOURCE, ReadinessItem.of(source.isOk() ? Risk.NONE : Risk.SOURCE_UNUSABLE));
+        items.put(
+                Precaution.REHEARSAL,
+                running
+                        ? new RehearsalResults(call, destination).await(waiter, request)
+                        : ReadinessItem.of(Risk.NO_TOPICS));
         Optional<MirrorReport> described = running ? describe() : Optional.empty();
         items.put(
                 Precaution.HEALTH,

@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.view.FencedTopic;
 import io.kmirrord.statemachine.view.HeldTopics;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.Health;
@@ -55,6 +56,7 @@ public final class HeartbeatWriter {
     private final Supplier<List<FencedTopic>> forgotten;
     private final Supplier<List<HeldTopics>> holds;
     private final Supplier<List<String>> moved;
+    private final Supplier<Rehearsal> rehearsal;
     private final ServedRequests requests;
     private final Duration interval;
     private final LongSupplier nowMs;
@@ -66,6 +68,7 @@ public final class HeartbeatWriter {
     private List<HeldTopics> held = List.of();
     private List<String> clients = List.of();
     private List<String> served = List.of();
+    private Rehearsal rehearsed = Rehearsal.NONE;
     private boolean writing;
     private boolean asking;
     /** Counts of our own heartbeats that were not read yet. One whose write failed may arrive all the same. */
@@ -82,6 +85,7 @@ public final class HeartbeatWriter {
      * @param forgotten see {@link ForgottenFences}; a change is written immediately
      * @param holds see {@link HoldWatch}; a change is written immediately
      * @param moved the same
+     * @param rehearsal the same
      * @param consistent queries whether the bridge supports a consistent failover; does not block
      * @param interval at most {@link #INTERVAL}
      * @param nowMs wall clock
@@ -97,6 +101,7 @@ public final class HeartbeatWriter {
             Supplier<List<FencedTopic>> forgotten,
             Supplier<List<HeldTopics>> holds,
             Supplier<List<String>> moved,
+            Supplier<Rehearsal> rehearsal,
             Supplier<CompletableFuture<Boolean>> consistent,
             Duration interval,
             LongSupplier nowMs) {
@@ -110,6 +115,7 @@ public final class HeartbeatWriter {
         this.forgotten = forgotten;
         this.holds = holds;
         this.moved = moved;
+        this.rehearsal = rehearsal;
         this.requests = new ServedRequests(queue, consistent);
         this.interval = interval;
         this.nowMs = nowMs;
@@ -190,6 +196,7 @@ public final class HeartbeatWriter {
                         || !reported.equals(forgotten.get())
                         || !held.equals(holds.get())
                         || !clients.equals(moved.get())
+                        || !rehearsed.equals(rehearsal.get())
                         || !served.equals(requests.types()))) {
             write(now, time);
         }
@@ -230,6 +237,7 @@ public final class HeartbeatWriter {
         reported = forgotten.get();
         held = holds.get();
         clients = moved.get();
+        rehearsed = rehearsal.get();
         served = requests.types();
         lastMs = time;
         beat = Math.max(beat + 1, time);
@@ -250,7 +258,8 @@ public final class HeartbeatWriter {
                         coordinated.get(),
                         reported,
                         held,
-                        clients));
+                        clients,
+                        rehearsed));
         queue.then(writer.write(List.of(record)), (done, problem) -> {
             writing = false;
             if (problem != null) {

@@ -7,6 +7,7 @@ import io.kmirrord.daemon.sync.TieredSupport;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.settings.MarkSettings;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.RpoPolicy;
 import io.kmirrord.statetopic.ProgressNeed;
@@ -51,6 +52,7 @@ final class ServedRequests {
         types.add(RpoPolicy.CAPABILITY);
         types.add(MarkSettings.CAPABILITY);
         types.add(OffsetGaps.CAPABILITY);
+        types.add(Rehearsal.CAPABILITY);
         types.add(DaemonRequest.WriteCheck.CAPABILITY);
         if (!oldBridge) {
             types.add(TieredSupport.CAPABILITY);

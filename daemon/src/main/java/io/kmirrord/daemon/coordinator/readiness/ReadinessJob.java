@@ -132,7 +132,8 @@ public final class ReadinessJob {
 
     private ReadinessItem rule(Precaution item, Reads reads, ConsumerRules consumers) {
         return switch (item) {
-            case HEALTH -> throw new IllegalArgumentException("mirrorctl assesses the health");
+            case HEALTH, SOURCE, REHEARSAL -> throw new IllegalArgumentException("mirrorctl evaluates " + item.word());
+            case TOPICS -> new ForgottenTopics(reads).item();
             case TRANSACTIONS -> new ConsistencyRules(reads, transactional).transactions();
             case ORDER -> new ConsistencyRules(reads, transactional).order();
             case ACLS -> new AclRules(reads).acls();

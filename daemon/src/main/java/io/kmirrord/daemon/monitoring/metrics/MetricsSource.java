@@ -19,6 +19,11 @@ public interface MetricsSource {
      */
     CompletionStage<DaemonSnapshot> snapshot();
 
+    /** Returns the lasting faults that the rehearsal of a failover has found. Called from any thread; must not block. */
+    default List<String> faults() {
+        return List.of();
+    }
+
     /** Returns additional lines for the {@code notes} of the health pages. Called from any thread; must not block. */
     default List<String> notes() {
         return List.of();

@@ -10,6 +10,7 @@ import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.statemachine.settings.AllowedAddresses;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.testkit.process.Poll;
 import java.io.IOException;
@@ -50,6 +51,7 @@ final class HeartbeatWriterTest {
                         List::of,
                         List::of,
                         List::of,
+                        () -> Rehearsal.NONE,
                         this::query,
                         HeartbeatWriter.INTERVAL,
                         clock::get)

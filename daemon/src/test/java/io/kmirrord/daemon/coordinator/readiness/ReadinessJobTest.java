@@ -364,4 +364,25 @@ final class ReadinessJobTest {
         }
         expect(Precaution.SWITCHOVER, Risk.TOO_MANY_TOPICS);
     }
+
+    @Test
+    void aTopicOfASyncedGroupIsForgottenUnlessAMirrorOfThatSourceHasItOrItIsExcluded() {
+        CommittedOffset offset = new CommittedOffset(1, 0, "");
+        source.fake().commit("shop", new TopicPartition("orders", 0), offset);
+        source.fake().commit("unrelated", new TopicPartition("logs", 0), offset);
+        expect(Precaution.TOPICS, Risk.NONE);
+        source.fake().commit("shop", new TopicPartition("payments", 0), offset);
+        source.fake().kind("shop", GroupList.Kind.ACTIVE);
+        source.fake().assign("shop", new TopicPartition("hidden", 0));
+        site.states.configure("far", "another source", Map.of(), List.of("payments"));
+        site.states.desired("far", "payments", UUID.randomUUID(), 1_000, 0, Desired.MIRRORING);
+        expect(Precaution.TOPICS, Risk.FORGOTTEN_TOPICS, "hidden", "payments");
+        site.states.configure("near", "source", Map.of("topic.prefix", "w."), List.of("w.payments"));
+        site.states.desired("near", "w.payments", UUID.randomUUID(), 1_000, 0, Desired.MIRRORING);
+        expect(Precaution.TOPICS, Risk.FORGOTTEN_TOPICS, "hidden");
+        site.states.mirror("m", 3, "source", Map.of(), List.of("orders"), List.of("hid.*"));
+        expect(Precaution.TOPICS, Risk.NONE);
+        source.fake().deny("shop");
+        expect(Precaution.TOPICS, Risk.SOURCE_DENIED);
+    }
 }

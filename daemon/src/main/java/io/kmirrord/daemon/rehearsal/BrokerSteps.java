@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.rehearsal;
+
+import io.kmirrord.daemon.sync.groups.Brokers;
+import io.kmirrord.protocol.Endpoint;
+import io.kmirrord.statemachine.assessment.RehearsalReason;
+import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.kafka.ClientSettings;
+import io.kmirrord.statetopic.kafka.LiveCredentials;
+import io.kmirrord.statetopic.kafka.Login;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.DescribeQuorumResponseData;
+import org.apache.kafka.common.message.EndTxnRequestData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.DescribeQuorumRequest;
+import org.apache.kafka.common.requests.DescribeQuorumResponse;
+import org.apache.kafka.common.requests.EndTxnRequest;
+import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.MetadataResponse;
+
+/** Rehearses the daemon's requests to brokers, on connections that it opens for one rehearsal. For one thread; blocks. */
+final class BrokerSteps {
+    /** A running voter fetches at least twice a second. */
+    private static final long SILENT_MS = 10_000;
+
+    private final StateTopicConfig config;
+    private final int nodeId;
+    private final Brokers connections;
+    private final List<Failed> failures;
+
+    /** @param failures to which the steps add */
+    BrokerSteps(StateTopicConfig config, int nodeId, Brokers connections, List<Failed> failures) {
+        this.config = config;
+        this.nodeId = nodeId;
+        this.connections = connections;
+        this.failures = failures;
+    }
+
+    /**
+     * Bootstraps as a new client does, connects to every running broker, and tests the permissions.
+     *
+     * @return the running voters; empty if a step failed before they were known
+     * @throws org.apache.kafka.common.errors.AuthenticationException if a broker rejects the credentials
+     */
+    List<Integer> run() {
+        Optional<MetadataResponse> metadata = bootstrap();
+        if (metadata.isEmpty()) {
+            failures.add(new Failed(
+                    RehearsalReason.BROKER_UNREACHABLE,
+                    "bootstrap",
+                    "no address of bootstrap.servers=" + config.bootstrapServers() + " responds on a new connection"));
+            return List.of();
+        }
+        metadata.get().data().topics().forEach(this::checkPermissions);
+        return reachable(metadata.get().brokers()).stream()
+                .min(Comparator.comparing(broker -> broker.id() != nodeId))
+                .map(this::voters)
+                .orElse(List.of());
+    }
+
+    private Optional<MetadataResponse> bootstrap() {
+        MetadataRequestData request = new MetadataRequestData()
+                .setAllowAutoTopicCreation(false)
+                .setIncludeTopicAuthorizedOperations(true)
+                .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName(config.stateTopic())));
+        return Stream.of(config.bootstrapServers().split(",", -1))
+                .map(Endpoint::parse)
+                .flatMap(address ->
+                        send(new Node(-1, address.host(), address.port()), new MetadataRequest.Builder(request))
+                                .stream())
+                .map(MetadataResponse.class::cast)
+                .filter(response -> !response.brokers().isEmpty())
+                .findFirst();
+    }
+
+    private void checkPermissions(MetadataResponseData.MetadataResponseTopic topic) {
+        for (AclOperation operation : List.of(AclOperation.READ, AclOperation.WRITE)) {
+            if (topic.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED.code()
+                    || (topic.errorCode() == Errors.NONE.code()
+                            && (topic.topicAuthorizedOperations() & (1 << operation.code())) == 0)) {
+                denied(operation + " on topic " + config.stateTopic());
+            }
+        }
+    }
+
+    /** Any broker can become the transaction coordinator. It authorizes this request, and then rejects it, because no producer has that id. */
+    private List<Node> reachable(Collection<Node> brokers) {
+        String id = ClientSettings.transactionalId(config, nodeId);
+        EndTxnRequestData request =
+                new EndTxnRequestData().setTransactionalId(id).setProducerId(Long.MAX_VALUE);
+        Map<String, Brokers.Call> calls = new HashMap<>();
+        brokers.forEach(broker ->
+                calls.put(broker.idString(), new Brokers.Call(broker, new EndTxnRequest.Builder(request, false))));
+        Map<String, AbstractResponse> responses = connections.exchange(calls, 1);
+        if (responses.values().stream()
+                .anyMatch(
+                        response -> response.errorCounts().containsKey(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED))) {
+            denied("WRITE on the transactional ids with the prefix kmirrord-" + config.stateTopic() + "-");
+        }
+        brokers.stream()
+                .filter(broker -> !responses.containsKey(broker.idString()))
+                .sorted(Comparator.comparing(Node::id))
+                .forEach(broker -> failures.add(new Failed(
+                        RehearsalReason.BROKER_UNREACHABLE,
+                        broker.idString(),
+                        "broker " + broker.id() + " at " + broker.host() + ":" + broker.port()
+                                + " does not respond on a new connection")));
+        return brokers.stream()
+                .filter(broker -> responses.containsKey(broker.idString()))
+                .toList();
+    }
+
+    private List<Integer> voters(Node broker) {
+        Optional<DescribeQuorumResponseData> response = send(
+                        broker,
+                        new DescribeQuorumRequest.Builder(
+                                DescribeQuorumRequest.singletonRequest(Topic.CLUSTER_METADATA_TOPIC_PARTITION)))
+                .map(quorum -> ((DescribeQuorumResponse) quorum).data());
+        List<DescribeQuorumResponseData.ReplicaState> voters = response.stream()
+                .flatMap(quorum -> quorum.topics().stream())
+                .flatMap(topic -> topic.partitions().stream())
+                .flatMap(partition -> partition.currentVoters().stream())
+                .toList();
+        if (response.isPresent() && response.get().errorCode() == Errors.CLUSTER_AUTHORIZATION_FAILED.code()) {
+            denied("DESCRIBE on the cluster");
+        } else if (voters.isEmpty()) {
+            failures.add(new Failed(RehearsalReason.CONTROLLER_UNUSABLE, "quorum", "no active controller responds"));
+        }
+        // The leader reports the current time as its own last fetch, so all timestamps come from one clock.
+        long nowMs = voters.stream()
+                .mapToLong(DescribeQuorumResponseData.ReplicaState::lastFetchTimestamp)
+                .max()
+                .orElse(0);
+        return voters.stream()
+                .filter(voter -> nowMs - voter.lastFetchTimestamp() <= SILENT_MS)
+                .map(DescribeQuorumResponseData.ReplicaState::replicaId)
+                .toList();
+    }
+
+    private Optional<AbstractResponse> send(Node broker, AbstractRequest.Builder<?> request) {
+        return connections.exchange(Map.of("", new Brokers.Call(broker, request)), 1).values().stream()
+                .findAny();
+    }
+
+    private void denied(String permission) {
+        failures.add(new Failed(
+                RehearsalReason.PERMISSION_MISSING,
+                permission,
+                Login.principal(LiveCredentials.current(config.clientProperties())) + " needs " + permission));
+    }
+}
