@@ -38,7 +38,10 @@ import org.jspecify.annotations.Nullable;
  * cannot do that: it keeps its connection, and retries NOT_CONTROLLER without reporting it. Thread-safe.
  */
 final class ControllerProbe {
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+    /** A controller that is restarting refuses connections for a moment. */
+    private static final long RETRIES_NS = TimeUnit.SECONDS.toNanos(4);
+
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long POLL_MS = 100;
     private static final int MAX_RESPONSE_BYTES = 1 << 20;
@@ -56,7 +59,7 @@ final class ControllerProbe {
         this.voter = voter;
     }
 
-    /** Returns what is wrong with the voter, within about 5 s; never fails. Concurrent callers share one probe. */
+    /** Returns what is wrong with the voter, within about 15 s; never fails. Concurrent callers share one probe. */
     synchronized CompletableFuture<Optional<String>> check() {
         if (last.isDone()) {
             last = CompletableFuture.supplyAsync(this::probe, thread);
@@ -65,12 +68,12 @@ final class ControllerProbe {
     }
 
     private Optional<String> probe() {
-        long deadlineNs = System.nanoTime() + TIMEOUT_NS;
+        long startNs = System.nanoTime();
         while (true) {
             try {
-                return problem(exchange(deadlineNs));
+                return problem(exchange());
             } catch (IOException e) {
-                if (deadlineNs - System.nanoTime() < 2 * RETRY_NS) {
+                if (System.nanoTime() - startNs >= RETRIES_NS) {
                     return Optional.of("a new connection to it failed: " + e.getMessage());
                 }
                 LockSupport.parkNanos(RETRY_NS);
@@ -83,7 +86,7 @@ final class ControllerProbe {
         }
     }
 
-    private AllocateProducerIdsResponseData exchange(long deadlineNs) throws IOException, BridgeException {
+    private AllocateProducerIdsResponseData exchange() throws IOException, BridgeException {
         SharedServer shared = node.sharedServer();
         if (shared.loader() == null) {
             throw new IOException("the broker is still starting");
@@ -100,6 +103,7 @@ final class ControllerProbe {
                 .build((short) 0);
         RequestHeader header =
                 new RequestHeader(request.apiKey(), request.version(), "kmirrord-bridge-" + node.nodeId(), 0);
+        long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         try {
             open.connect(
                     id,
