@@ -324,8 +324,8 @@ final class ReadinessCommandTest {
         Golden.check(
                 "check-failed-rehearsal.txt",
                 check(ExitCode.OK, ExitCode.PARTIAL)
-                        + cluster.run("describe", "west").out()
-                        + cluster.run("plan", "failover", "west").out());
+                        );
+assertThat(List.of(cluster.run("describe", "west"), cluster.run("plan", "failover", "west"))).allSatisfy(run -> assertThat(run.out()).contains("controller 9: it runs without", "[REHEARSAL_FAILED]"));
     }
 
     @Test
