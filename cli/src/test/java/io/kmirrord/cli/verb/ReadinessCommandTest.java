@@ -321,11 +321,10 @@ final class ReadinessCommandTest {
         faults.set(
                 1,
                 new Rehearsal.Fault("CONTROLLER_UNUSABLE", "", "controller 9: it runs without a storage bridge", true));
-        Golden.check(
-                "check-failed-rehearsal.txt",
-                check(ExitCode.OK, ExitCode.PARTIAL)
-                        );
-assertThat(List.of(cluster.run("describe", "west"), cluster.run("plan", "failover", "west"))).allSatisfy(run -> assertThat(run.out()).contains("controller 9: it runs without", "[REHEARSAL_FAILED]"));
+        Golden.check("check-failed-rehearsal.txt", check(ExitCode.OK, ExitCode.PARTIAL));
+        assertThat(List.of(cluster.run("describe", "west"), cluster.run("plan", "failover", "west")))
+                .allSatisfy(
+                        run -> assertThat(run.out()).contains("controller 9: it runs without", "[REHEARSAL_FAILED]"));
     }
 
     @Test

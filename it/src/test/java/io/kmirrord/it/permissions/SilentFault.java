@@ -51,24 +51,8 @@ record SilentFault(String name, Change change, List<String> printed) {
 
     static Stream<SilentFault> all() {
         return Stream.concat(
+                rights().stream().map(SilentFault::without),
                 Stream.of(
-                        of(
-                                "a controller without the agent",
-                                SilentFault::withoutAgent,
-                                "it runs without a storage bridge",
-                                BRIDGE),
-                        of(
-                                "a controller of an unsupported version",
-                                SilentFault::unsupported,
-                                "controller ",
-                                "storage bridge",
-                                BRIDGE),
-                        of(
-                                "a controller that accepts no new connection",
-                                SilentFault::connectionLimit,
-                                "a new connection to it failed",
-                                "let the brokers connect"),
-                        of("a stopped controller", SilentFault::stoppedController),
                         of(
                                 "a password changed on the brokers",
                                 SilentFault::changedPassword,
@@ -96,8 +80,24 @@ record SilentFault(String name, Change change, List<String> printed) {
                                 SilentFault::deniedDescribe,
                                 "needs DESCRIBE on the cluster",
                                 GRANT),
-                        of("a narrowed topics.allowed", SilentFault::narrowedTopics)),
-                rights().stream().map(SilentFault::without));
+                        of(
+                                "a controller without the agent",
+                                SilentFault::withoutAgent,
+                                "it runs without a storage bridge",
+                                BRIDGE),
+                        of(
+                                "a controller of an unsupported version",
+                                SilentFault::unsupported,
+                                "controller ",
+                                "storage bridge",
+                                BRIDGE),
+                        of(
+                                "a controller that accepts no new connection",
+                                SilentFault::connectionLimit,
+                                "a new connection to it failed",
+                                "let the brokers connect"),
+                        of("a stopped controller", SilentFault::stoppedController),
+                        of("a narrowed topics.allowed", SilentFault::narrowedTopics)));
     }
 
     static List<AclBinding> rights() {

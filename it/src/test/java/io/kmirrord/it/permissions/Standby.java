@@ -52,7 +52,9 @@ final class Standby {
                         clusters,
                         "destination",
                         Map.of("discovery.interval.ms", "5000"),
-                        builder -> builder.dedicatedControllers(3).property("metadata.max.idle.interval.ms", "0")),
+                        builder -> builder.dedicatedControllers(3)
+                                .startTimeout(Duration.ofMinutes(5))
+                                .property("metadata.max.idle.interval.ms", "0")),
                 Standby::new);
         clusters.manage(standby.admin);
         String others = Precaution.ofCoordinator().stream()

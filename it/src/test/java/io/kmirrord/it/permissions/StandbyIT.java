@@ -25,14 +25,18 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Guards I26: after a silent change, either the failover succeeds, or {@code check} names the cause and its advice cures it. */
 @Tag("standby")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class StandbyIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
@@ -54,6 +58,7 @@ final class StandbyIT {
 
     @ParameterizedTest
     @MethodSource("faults")
+    @Order(2)
     void aFaultIsHarmlessOrNamed(SilentFault fault) throws Exception {
         String topic = standby.newTopic();
         AutoCloseable cure = fault.change().apply(standby);
@@ -126,6 +131,7 @@ final class StandbyIT {
     }
 
     @Test
+    @Order(1)
     void rehearsalsLeaveNothingBehind() {
         standby.newTopic();
         // The start of a topic can still add records. Whatever a rehearsal added would fail every attempt.

@@ -129,7 +129,8 @@ final class ReadinessJobTest {
         expect(Precaution.USERS, Risk.SOURCE_UNAVAILABLE);
         assertThat(job.summary().open()).containsExactly("transactions", "order", "auto-create", "drill");
         assertThat(job.summary().unknown())
-                .containsExactly("topics", "acls", "users", "offset-gap", "min-isr", "quotas", "failback", "switchover");
+                .containsExactly(
+                        "topics", "acls", "users", "offset-gap", "min-isr", "quotas", "failback", "switchover");
     }
 
     @Test
