@@ -12,8 +12,8 @@ import java.nio.file.Path;
  * A tmpfs for a log directory, larger than {@code disk.floor.bytes}. Only its files use memory. It is unmounted when
  * this JVM ends, even by SIGKILL.
  */
-final class Volume implements AutoCloseable {
-    static final long FLOOR_BYTES = Bridges.DISK_FLOOR_BYTES;
+public final class Volume implements AutoCloseable {
+    public static final long FLOOR_BYTES = Bridges.DISK_FLOOR_BYTES;
 
     private static final long SIZE_BYTES = 100L << 30;
     private static final String MOUNT_UNTIL_END_OF_INPUT =
@@ -25,11 +25,11 @@ final class Volume implements AutoCloseable {
         this.owner = owner;
     }
 
-    static boolean canMount() {
+    public static boolean canMount() {
         return "root".equals(System.getProperty("user.name"));
     }
 
-    static Volume mount(Path dir) {
+    public static Volume mount(Path dir) {
         try {
             Files.createDirectories(dir);
             return new Volume(run(MOUNT_UNTIL_END_OF_INPUT, dir, SIZE_BYTES));
@@ -39,12 +39,12 @@ final class Volume implements AutoCloseable {
     }
 
     /** Leaves this many bytes above the floor. To a broker, a smaller volume looks like one that other files have filled. */
-    static void fill(Path dir, long headroomBytes) {
+    public static void fill(Path dir, long headroomBytes) {
         long used = dir.toFile().getTotalSpace() - dir.toFile().getUsableSpace();
         resize(dir, used + FLOOR_BYTES + headroomBytes);
     }
 
-    static void free(Path dir) {
+    public static void free(Path dir) {
         resize(dir, SIZE_BYTES);
     }
 
