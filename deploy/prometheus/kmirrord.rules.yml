@@ -368,6 +368,27 @@ groups:
             {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value | humanizeDuration }}{{ end }}: {{ $labels.file }}
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordcertificateexpires
 
+      - alert: KmirrordBridgeDegraded
+        expr: >-
+          sum by (cluster, instance) (kmirrord_findings{code="BRIDGE_DEGRADED"}) > 0
+          or sum by (cluster, instance) (increase(kmirrord_bridge_hook_failures_total[1h])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "The storage bridge beside daemon {{ $labels.instance }} has a hook that failed, or lacks a feature"
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordbridgedegraded
+
+      - alert: KmirrordDiskNearFloor
+        expr: >-
+          kmirrord_log_dir_free_bytes < 2 * kmirrord_log_dir_floor_bytes
+          or predict_linear(kmirrord_log_dir_free_bytes[30m], 3600) < kmirrord_log_dir_floor_bytes
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Log directory {{ $labels.dir }} beside daemon {{ $labels.instance }} is approaching disk.floor.bytes"
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrorddisknearfloor
+
       - alert: KmirrordDiskLow
         expr: sum by (cluster, mirror) (kmirrord_findings{code="DISK_LOW"}) > 0
         for: 1m

@@ -731,6 +731,52 @@ tests:
                 has expired: /etc/kmirrord/secrets/west.pem
               runbook_url: *runbook
 
+  - name: KmirrordBridgeDegraded
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_bridge_hook_failures_total{hook="APPEND",instance="e1:9464"}'
+        values: '0 0 1x20'
+      - series: 'kmirrord_findings{code="BRIDGE_DEGRADED",reason="BRIDGE_DEGRADED",mirror="west",instance="e2:9464"}'
+        values: '0 0 1x20'
+    promql_expr_test:
+      - eval_time: 1m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 3m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordBridgeDegraded",alertstate="firing",instance="e1:9464",severity="warning"}'
+            value: 1
+          - labels: 'ALERTS{alertname="KmirrordBridgeDegraded",alertstate="firing",instance="e2:9464",severity="warning"}'
+            value: 1
+
+  - name: KmirrordDiskNearFloor
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_log_dir_free_bytes{dir="/near",instance="e1:9464"}'
+        values: '190x20'
+      - series: 'kmirrord_log_dir_floor_bytes{dir="/near",instance="e1:9464"}'
+        values: '100x20'
+      - series: 'kmirrord_log_dir_free_bytes{dir="/filling",instance="e1:9464"}'
+        values: '2000-40x20'
+      - series: 'kmirrord_log_dir_floor_bytes{dir="/filling",instance="e1:9464"}'
+        values: '100x20'
+      - series: 'kmirrord_log_dir_free_bytes{dir="/ample",instance="e1:9464"}'
+        values: '2000-1x20'
+      - series: 'kmirrord_log_dir_floor_bytes{dir="/ample",instance="e1:9464"}'
+        values: '100x20'
+    promql_expr_test:
+      - eval_time: 4m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 8m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordDiskNearFloor",alertstate="firing",dir="/near",instance="e1:9464",severity="warning"}'
+            value: 1
+          - labels: 'ALERTS{alertname="KmirrordDiskNearFloor",alertstate="firing",dir="/filling",instance="e1:9464",severity="warning"}'
+            value: 1
+
   - name: KmirrordDiskLow
     interval: 1m
     input_series:

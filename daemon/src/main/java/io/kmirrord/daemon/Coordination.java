@@ -95,6 +95,7 @@ final class Coordination implements AutoCloseable {
     private final EngineSources sources = new EngineSources();
     private final ForgottenFences forgotten;
     private final HoldWatch holds;
+    private final HeartbeatWriter heartbeatWriter;
     private final Supplier<Rehearsal> rehearsal;
     private final GroupSettling settling;
     private final String stateTopic;
@@ -162,31 +163,36 @@ final class Coordination implements AutoCloseable {
         forgotten.start();
         holds = new HoldWatch(node, bridge, topic, System::currentTimeMillis);
         holds.start();
-        startHeartbeats(config, bridge, parts, addresses);
+        heartbeatWriter = startHeartbeats(config, bridge, parts, addresses);
         settling = settling(
                 groups,
                 shares,
                 mirror -> new ProducerCommits(config.destination().client(), admin, idOfStops(parts.nodeId(), mirror)));
     }
 
-    private void startHeartbeats(
+    Response.BridgeState bridgeState() {
+        return heartbeatWriter.bridgeState();
+    }
+
+    private HeartbeatWriter startHeartbeats(
             DaemonConfig config, BridgeClient bridge, CoordinatorParts parts, AllowedAddresses addresses) {
-        new HeartbeatWriter(
-                        parts.queue(),
-                        bridge,
-                        topic,
-                        heartbeats,
-                        parts.writer(),
-                        new HeartbeatWriter.Self(parts.nodeId(), host(), Version.BUILD.text(), addresses),
-                        mirrors::coordinated,
-                        forgotten::topics,
-                        holds::topics,
-                        holds::moved,
-                        rehearsal,
-                        controller::supportsConsistentFailover,
-                        config.runtime().heartbeatInterval(),
-                        System::currentTimeMillis)
-                .start();
+        HeartbeatWriter started = new HeartbeatWriter(
+                parts.queue(),
+                bridge,
+                topic,
+                heartbeats,
+                parts.writer(),
+                new HeartbeatWriter.Self(parts.nodeId(), host(), Version.BUILD.text(), addresses),
+                mirrors::coordinated,
+                forgotten::topics,
+                holds::topics,
+                holds::moved,
+                rehearsal,
+                controller::supportsConsistentFailover,
+                config.runtime().heartbeatInterval(),
+                System::currentTimeMillis);
+        started.start();
+        return started;
     }
 
     private GroupSettling settling(ClusterGroups groups, ClusterGroups shares, Function<String, GroupCommits> commits) {

@@ -9,6 +9,7 @@ import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.assessment.Assessment;
+import io.kmirrord.statemachine.assessment.DegradedBridges;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.assessment.FindingCode;
@@ -122,6 +123,12 @@ final class DaemonFindings {
     /** Returns {@link #ofHolds}, and the findings of this daemon's rehearsal for each mirror that has running topics. */
     static Map<String, List<Finding>> ofNode(StateView view, int nodeId, Rehearsal rehearsal) {
         Map<String, List<Finding>> findings = ofHolds(view, nodeId);
+        RecordValue.Heartbeat own = view.heartbeats().get(nodeId);
+        for (Finding degraded : new DegradedBridges(own == null ? Map.of() : Map.of(nodeId, own.bridge())).findings()) {
+            view.mirrors()
+                    .forEach(mirror -> findings.computeIfAbsent(mirror, key -> new ArrayList<>())
+                            .add(degraded));
+        }
         for (String mirror : rehearsal.faults().isEmpty() ? List.<String>of() : view.mirrors()) {
             if (view.topics(mirror).values().stream().anyMatch(topic -> topic.state() != Desired.STOPPED)) {
                 findings.computeIfAbsent(mirror, key -> new ArrayList<>())

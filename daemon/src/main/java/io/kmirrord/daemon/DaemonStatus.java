@@ -54,6 +54,7 @@ final class DaemonStatus implements MetricsSource {
     private volatile Supplier<List<String>> sourceNotes = List::of;
     private volatile Supplier<Map<String, Double>> rpoUsed = Map::of;
     private volatile Supplier<Rehearsal> rehearsal = () -> Rehearsal.NONE;
+    private volatile Supplier<Response.BridgeState> bridgeState = () -> Response.BridgeState.UNKNOWN;
     private volatile List<String> directoryProblems = List.of();
 
     /** @param certificate that the destination is shown */
@@ -122,6 +123,10 @@ final class DaemonStatus implements MetricsSource {
                 .map(Rehearser::explained)
                 .distinct()
                 .toList();
+    }
+
+    void bridgeState(Supplier<Response.BridgeState> current) {
+        bridgeState = current;
     }
 
     void rpoUsed(Supplier<Map<String, Double>> current) {
@@ -229,7 +234,7 @@ final class DaemonStatus implements MetricsSource {
         String problem = answer == null
                 ? "the storage bridge has not responded yet"
                 : !linked ? "not linked: " + answer.linkProblems() : connected ? "" : "the connection was lost";
-        return new DaemonSnapshot.BridgeHealth(connected, linked, problem);
+        return new DaemonSnapshot.BridgeHealth(connected, linked, problem, bridgeState.get());
     }
 
     private DaemonSnapshot.StateTopicHealth stateTopic() {

@@ -128,6 +128,7 @@ final class RunningDaemon implements AutoCloseable {
         new ProfileReports(node, topic, writer, profiles, hello.nodeId()).start();
         status.sourceNotes(new SourceNotes(addresses, profiles).start(node, topic));
         topic.listen(engine);
+        status.bridgeState(coordination::bridgeState);
         status.running(topic, engine::statuses, coordination::ownership, profiles::certificates);
         new SourceChecks(sources, coordination.starts(), config.destination().stateTopic(), System::currentTimeMillis)
                 .start(requests);

@@ -7,11 +7,13 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.DegradedBridges;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.Rehearsals;
 import io.kmirrord.statemachine.assessment.SourceEnd;
 import io.kmirrord.statemachine.verify.VerifyPass;
+import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Rehearsal;
@@ -220,14 +222,17 @@ public record Observation(
                 .orElse(null);
     }
 
-    /** Adds the rehearsals of the working daemons while a partition has yet to open. */
+    /** Adds the working daemons' bridges, and their rehearsals while a partition has yet to open. */
     private Map<String, RecordValue.SyncReport> reports(List<PartitionEvidence> partitions) {
         Map<Integer, Rehearsal> byNode = new HashMap<>();
         if (partitions.stream().anyMatch(one -> one.isActive() || one.state() != StateName.STOPPED)) {
             brokers.forEach(node ->
                     Optional.ofNullable(running(node)).ifPresent(heartbeat -> byNode.put(node, heartbeat.rehearsal())));
         }
-        return new Rehearsals(facts.mirror(), byNode).addedTo(facts.notSynced());
+        Map<Integer, BridgeCondition> bridges = new HashMap<>();
+        brokers.forEach(node ->
+                Optional.ofNullable(running(node)).ifPresent(heartbeat -> bridges.put(node, heartbeat.bridge())));
+        return new Rehearsals(facts.mirror(), byNode).addedTo(new DegradedBridges(bridges).addedTo(facts.notSynced()));
     }
 
     private List<Evidence.Node> nodes() {

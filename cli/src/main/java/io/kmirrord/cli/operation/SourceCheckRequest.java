@@ -89,6 +89,7 @@ public record SourceCheckRequest(Invocation call, Duration timeout, boolean advi
                             .flatMap(response -> response.start().stream())
                             .findFirst()
                             .orElse(NOT_TESTED));
+            destination.read(view -> FullDisks.beforeStart(view, nodes)).ifPresent(full -> requireStart(report, full));
         }
         return report;
     }

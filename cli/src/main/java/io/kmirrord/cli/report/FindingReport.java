@@ -103,6 +103,7 @@ record FindingReport(
                 Plural.of(finding.count(), "topic") + " not replicated, or only in part"
                         + (finding.scope().isEmpty() ? "" : " (" + names + ")");
             case REPLICA_DIFFERS -> partitions + " different from the source";
+            case BRIDGE_DEGRADED -> "the storage bridge is degraded: " + names;
             case DISK_LOW -> "disk.floor.bytes stops replication into " + names;
             case UNDER_MIN_ISR -> partitions + " below min.insync.replicas";
             case BRIDGE_NOT_LINKED -> "the storage bridge is not linked on " + nodes;

@@ -68,7 +68,12 @@ final class Verdict {
         if (!isCounted(first)) {
             return switch (main.finding().code()) {
                 case PARTITION_FAILED -> rows.words(main).text() + " with " + main.name();
-                case NO_RECOVERY_POINT, OLD_RECOVERY_POINT, TOPIC_MISSING, DISK_LOW, REHEARSAL_FAILED -> main.meaning();
+                case NO_RECOVERY_POINT,
+                        OLD_RECOVERY_POINT,
+                        TOPIC_MISSING,
+                        DISK_LOW,
+                        BRIDGE_DEGRADED,
+                        REHEARSAL_FAILED -> main.meaning();
                 default -> rows.words(main).text();
             };
         }

@@ -20,6 +20,7 @@ import io.kmirrord.statemachine.codec.ReadinessCodec;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.Precaution;
+import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.ReadinessSummary;
@@ -103,7 +104,8 @@ final class ReadinessCommandTest {
                             List.of(),
                             List.of(),
                             List.of(),
-                            new Rehearsal(List.of(requestId), faults))));
+                            new Rehearsal(List.of(requestId), faults),
+                            BridgeCondition.NONE)));
         }
     }
 

@@ -160,6 +160,16 @@ final class FullDiskIT {
         write(followed, FLOOR);
         requireStoppedAtTheFloor();
         volume.leaveFree(FLOOR - MIB);
+        await(() -> Console.at(
+                        fixture.destination(),
+                        "create",
+                        "other",
+                        "--source",
+                        fixture.source().bootstrapServers(),
+                        "--check",
+                        "--dry-run")
+                .err()
+                .contains("would stop replication into " + volume.dir() + " on broker 3"));
 
         failOver("needed");
 

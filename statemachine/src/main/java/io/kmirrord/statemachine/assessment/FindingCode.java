@@ -60,6 +60,10 @@ public enum FindingCode {
             Health.WARNING,
             "keys may have other values than on the source until a verification rules that out",
             "run `mirrorctl verify MIRROR{topics}`; the daemons do so automatically once replication has caught up"),
+    BRIDGE_DEGRADED(
+            Health.WARNING,
+            "a hook of the storage bridge has failed, or a feature did not link",
+            "read the bridge's errors in that broker's log, and look up their effect in docs/reference/bridge-hooks.md"),
     DAEMON_DOWN(
             Health.WARNING,
             "a running broker has no working daemon",

@@ -23,6 +23,8 @@ public final class MirrorReports {
 
     /** Subjects that report an unfinished operation, an RPO limit, a disk or a rehearsal, and no item that a sync skipped. */
     static final Map<String, FindingCode> OPERATIONS = Map.of(
+            DegradedBridges.SUBJECT,
+            FindingCode.BRIDGE_DEGRADED,
             UnfinishedSwitchover.SUBJECT,
             FindingCode.SWITCHOVER_UNFINISHED,
             DISKS,

@@ -81,7 +81,7 @@ public final class MoveTable {
             case DRILL_RUNNING -> MoveRule.DRILL;
             case SWITCHOVER_UNFINISHED -> MoveRule.HELD;
             case WRITTEN_AT_SOURCE -> MoveRule.TWO_WRITERS;
-            case DAEMON_DOWN, DISK_LOW, MIN_ISR_UNKNOWN -> MoveRule.WEAKER;
+            case BRIDGE_DEGRADED, DAEMON_DOWN, DISK_LOW, MIN_ISR_UNKNOWN -> MoveRule.WEAKER;
             case DISCOVERY_STALE, SYNC_STALE, SYNC_UNKNOWN -> MoveRule.STALE;
             case LAGGING, YIELDING, LAG_UNKNOWN -> MoveRule.LAG;
             case RPO_EXCEEDED, RPO_RELEASED, RPO_ORPHANED, RPO_AT_RISK, RPO_NOT_IN_FORCE -> MoveRule.RPO;

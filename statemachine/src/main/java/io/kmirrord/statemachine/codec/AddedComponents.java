@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.verify.CopyDifference;
 import io.kmirrord.statemachine.verify.VerifyPass;
+import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.ConfigDrift;
 import io.kmirrord.statemachine.view.ConfigOrigins;
 import io.kmirrord.statemachine.view.Coordinated;
@@ -55,6 +56,7 @@ final class AddedComponents {
             new Added(RecordValue.Heartbeat.class, "holds", List.of()),
             new Added(RecordValue.Heartbeat.class, "moved", List.of()),
             new Added(RecordValue.Heartbeat.class, "rehearsal", Rehearsal.NONE),
+            new Added(RecordValue.Heartbeat.class, "bridge", BridgeCondition.NONE),
             new Added(Coordinated.class, "pointAgeMs", -1),
             new Added(Coordinated.class, "readiness", ReadinessSummary.NONE),
             new Added(Memory.class, "gaps", Gaps.NONE),

@@ -418,7 +418,8 @@ public sealed interface RecordValue
             List<FencedTopic> forgotten,
             List<HeldTopics> holds,
             List<String> moved,
-            Rehearsal rehearsal)
+            Rehearsal rehearsal,
+            BridgeCondition bridge)
             implements RecordValue {
         public Heartbeat {
             allowedAddresses = allowedAddresses == null ? null : List.copyOf(allowedAddresses);
@@ -456,7 +457,8 @@ public sealed interface RecordValue
                     forgotten,
                     holds,
                     moved,
-                    Rehearsal.NONE);
+                    Rehearsal.NONE,
+                    BridgeCondition.NONE);
         }
 
         /** Creates a heartbeat that reports nothing but the daemon's problem. */

@@ -2,6 +2,7 @@
 package io.kmirrord.cli.operation.switchover;
 
 import io.kmirrord.bridge.hold.Hold;
+import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.failback.SourceHolds;
@@ -98,18 +99,24 @@ public record HoldRequests(Invocation call, PairedCluster source) {
 
     private Optional<String> problem(Destination state, Quorum quorum) {
         Heartbeats heartbeats = call.heartbeats(state);
-        List<String> problems =
-                state.brokers().stream().map(node -> problem(heartbeats, node)).toList();
+        List<String> problems = state.brokers().stream()
+                .map(node -> problem(heartbeats, node, quorum))
+                .toList();
         return quorum == Quorum.ANY && problems.contains("")
                 ? Optional.empty()
                 : problems.stream().filter(problem -> !problem.isEmpty()).findFirst();
     }
 
-    private static String problem(Heartbeats heartbeats, int node) {
+    private static String problem(Heartbeats heartbeats, int node, Quorum quorum) {
         RecordValue.Heartbeat heartbeat = heartbeats.byNode().get(node);
         if (heartbeat == null) {
             // A daemon that may not write to the state topic cannot report that either.
             return heartbeats.problem(node) + ", which is not running or lacks a permission (docs/deploy/security.md)";
+        }
+        // Only a new hold needs the feature, and it needs every daemon.
+        if (quorum == Quorum.ALL && heartbeat.bridge().unavailable().contains(Response.BridgeState.SWITCHOVER)) {
+            return "the storage bridge of node " + node + " lacks the feature '" + Response.BridgeState.SWITCHOVER
+                    + "'";
         }
         return heartbeat.requests().contains(DaemonRequest.SwitchoverCheck.class.getSimpleName())
                 ? heartbeats.problem(node)

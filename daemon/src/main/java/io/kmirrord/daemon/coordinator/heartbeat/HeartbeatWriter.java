@@ -5,6 +5,7 @@ import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.statemachine.settings.AllowedAddresses;
+import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.FencedTopic;
 import io.kmirrord.statemachine.view.HeldTopics;
@@ -68,6 +69,8 @@ public final class HeartbeatWriter {
     private List<HeldTopics> held = List.of();
     private List<String> clients = List.of();
     private List<String> served = List.of();
+    private final BridgeWatch watch;
+    private BridgeCondition condition = BridgeCondition.NONE;
     private Rehearsal rehearsed = Rehearsal.NONE;
     private boolean writing;
     private boolean asking;
@@ -116,10 +119,16 @@ public final class HeartbeatWriter {
         this.holds = holds;
         this.moved = moved;
         this.rehearsal = rehearsal;
+        this.watch = new BridgeWatch(queue, bridge);
         this.requests = new ServedRequests(queue, consistent);
         this.interval = interval;
         this.nowMs = nowMs;
         this.lastMs = Long.MIN_VALUE;
+    }
+
+    /** Returns what the bridge reported with the last heartbeat. Thread-safe. */
+    public Response.BridgeState bridgeState() {
+        return watch.state();
     }
 
     /** Begins. To be called once. */
@@ -196,8 +205,10 @@ public final class HeartbeatWriter {
                         || !reported.equals(forgotten.get())
                         || !held.equals(holds.get())
                         || !clients.equals(moved.get())
+                        || !condition.equals(BridgeWatch.condition(watch.state()))
                         || !rehearsed.equals(rehearsal.get())
                         || !served.equals(requests.types()))) {
+            watch.poll(hello == null || hello.adapter() == null ? null : hello);
             write(now, time);
         }
         queue.schedule(this::check, CHECK_EVERY);
@@ -238,6 +249,7 @@ public final class HeartbeatWriter {
         held = holds.get();
         clients = moved.get();
         rehearsed = rehearsal.get();
+        condition = BridgeWatch.condition(watch.state());
         served = requests.types();
         lastMs = time;
         beat = Math.max(beat + 1, time);
@@ -259,7 +271,8 @@ public final class HeartbeatWriter {
                         reported,
                         held,
                         clients,
-                        rehearsed));
+                        rehearsed,
+                        condition));
         queue.then(writer.write(List.of(record)), (done, problem) -> {
             writing = false;
             if (problem != null) {

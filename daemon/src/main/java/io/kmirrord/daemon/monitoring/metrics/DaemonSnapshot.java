@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.monitoring.metrics;
 
+import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.limits.FetchPace;
 import io.kmirrord.protocol.security.ClientCertificate;
 import io.kmirrord.statemachine.assessment.Finding;
@@ -109,7 +110,12 @@ public record DaemonSnapshot(
      * @param linked it found all that it needs in its broker; false too while that is not known
      * @param problem why one of both is false, a phrase for an operator; empty when both are true
      */
-    public record BridgeHealth(boolean connected, boolean linked, String problem) {}
+    public record BridgeHealth(boolean connected, boolean linked, String problem, Response.BridgeState state) {
+        /** Of a bridge that has not reported its state. */
+        public BridgeHealth(boolean connected, boolean linked, String problem) {
+            this(connected, linked, problem, Response.BridgeState.UNKNOWN);
+        }
+    }
 
     /**
      * The state topic as this daemon sees it. Immutable.

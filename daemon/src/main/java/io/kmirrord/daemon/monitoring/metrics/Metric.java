@@ -212,6 +212,18 @@ public enum Metric {
             "kmirrord_bridge_linked",
             "1 if the storage bridge linked to its broker, 0 if it rejects every operation or its status"
                     + " is unknown"),
+    HOOK_FAILURES(
+            Kind.COUNTER,
+            "kmirrord_bridge_hook_failures_total",
+            "Failures of a hook of the storage bridge since the broker started",
+            "hook"),
+    LOG_DIR_FREE(
+            Kind.GAUGE, "kmirrord_log_dir_free_bytes", "Free space in a log directory of this node's broker", "dir"),
+    LOG_DIR_FLOOR(
+            Kind.GAUGE,
+            "kmirrord_log_dir_floor_bytes",
+            "Free space in a log directory at which its mirror partitions stop replicating",
+            "dir"),
     STATE_TOPIC_HEALTHY(
             Kind.GAUGE,
             "kmirrord_state_topic_healthy",

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.monitoring.metrics;
 
+import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.Finding;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -10,11 +11,13 @@ import io.micrometer.core.instrument.MultiGauge;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.ToDoubleFunction;
 
@@ -28,6 +31,7 @@ final class SnapshotGauges {
     private final MeterRegistry registry;
     private final int partitionSeriesMax;
     private final Map<Metric, MultiGauge> families = new EnumMap<>(Metric.class);
+    private final Map<String, AtomicLong> hookFailures = new HashMap<>();
     private volatile SnapshotCache.Reading reading = new SnapshotCache.Reading(DaemonSnapshot.NONE, Duration.ZERO);
 
     SnapshotGauges(MeterRegistry registry, int partitionSeriesMax) {
@@ -90,6 +94,32 @@ final class SnapshotGauges {
         findings(snapshot);
         limited(snapshot);
         certificates(snapshot);
+        bridge(snapshot.bridge().state());
+    }
+
+    /** A counter keeps its value while the bridge does not report, so that Prometheus sees a reset only when the broker restarts. */
+    private void bridge(Response.BridgeState state) {
+        state.hooks()
+                .forEach(hook -> hookFailures
+                        .computeIfAbsent(hook.hook(), this::hookCounter)
+                        .set(hook.failures()));
+        List<MultiGauge.Row<?>> free = new ArrayList<>();
+        List<MultiGauge.Row<?>> floors = new ArrayList<>();
+        for (Response.LogDir dir : state.logDirs()) {
+            free.add(row(Metric.LOG_DIR_FREE, (double) dir.freeBytes(), dir.path()));
+            floors.add(row(Metric.LOG_DIR_FLOOR, (double) dir.floorBytes(), dir.path()));
+        }
+        replace(Metric.LOG_DIR_FREE, free);
+        replace(Metric.LOG_DIR_FLOOR, floors);
+    }
+
+    private AtomicLong hookCounter(String hook) {
+        AtomicLong count = new AtomicLong();
+        FunctionCounter.builder(Metric.HOOK_FAILURES.id(), count, AtomicLong::doubleValue)
+                .description(Metric.HOOK_FAILURES.help())
+                .tags(Metric.HOOK_FAILURES.tags(hook))
+                .register(registry);
+        return count;
     }
 
     private double leftOut(SnapshotCache.Reading now) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.monitoring.metrics;
 
+import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.limits.FetchPace;
 import io.kmirrord.daemon.monitoring.metrics.DaemonSnapshot.BridgeHealth;
 import io.kmirrord.daemon.monitoring.metrics.DaemonSnapshot.FetchMemory;
@@ -64,7 +65,14 @@ final class Samples {
                     new ReadinessSummary(true, List.of("acls", "drill"), List.of()))),
             new FetchMemory(1_048_576, 134_217_728),
             new FetchPace.Status(16_000_000, Map.of("west", Map.of(FetchPace.Reason.CLIENTS, 2))),
-            new BridgeHealth(true, true, ""),
+            new BridgeHealth(
+                    true,
+                    true,
+                    "",
+                    new Response.BridgeState(
+                            List.of(new Response.HookCount("APPEND", 2, 0)),
+                            List.of(),
+                            List.of(new Response.LogDir("/data", 900, 100, false)))),
             new StateTopicHealth(true, "", 1),
             Map.of(
                     "source west",

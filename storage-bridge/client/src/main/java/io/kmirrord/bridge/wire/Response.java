@@ -233,6 +233,9 @@ public sealed interface Response {
     record BridgeState(List<HookCount> hooks, List<String> unavailable, List<LogDir> logDirs) implements Response {
         /** The feature that the source of a switchover needs. */
         public static final String SWITCHOVER = "switchover";
+
+        /** Stands for a bridge that has not reported. */
+        public static final BridgeState UNKNOWN = new BridgeState(List.of(), List.of(), List.of());
     }
 
     /**

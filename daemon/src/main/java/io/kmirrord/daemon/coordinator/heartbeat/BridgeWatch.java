@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.heartbeat;
+
+import io.kmirrord.bridge.client.BridgeClient;
+import io.kmirrord.bridge.wire.BridgeException;
+import io.kmirrord.bridge.wire.Frames;
+import io.kmirrord.bridge.wire.Request;
+import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.statemachine.view.BridgeCondition;
+import io.kmirrord.statetopic.kafka.Problems;
+import java.time.Duration;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Polls the condition of the local storage bridge. Confined to its queue, except for {@link #state}. */
+final class BridgeWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(BridgeWatch.class);
+    private static final Request REQUEST = new Request.DescribeBridge();
+    private static final long RECENT_MS = Duration.ofHours(1).toMillis();
+
+    private final EventQueue queue;
+    private final BridgeClient bridge;
+    private volatile Response.BridgeState state = Response.BridgeState.UNKNOWN;
+    private boolean polling;
+    private boolean warned;
+
+    /** The version of a bridge that does not know the request. */
+    private String unsupported = "";
+
+    BridgeWatch(EventQueue queue, BridgeClient bridge) {
+        this.queue = queue;
+        this.bridge = bridge;
+    }
+
+    Response.BridgeState state() {
+        return state;
+    }
+
+    /** Sends a request, unless one is in flight. {@code hello} is null without a linked bridge. */
+    void poll(Response.@Nullable Hello hello) {
+        if (hello == null || hello.bridgeVersion().equals(unsupported)) {
+            state = Response.BridgeState.UNKNOWN;
+        } else if (!polling) {
+            polling = true;
+            queue.then(bridge.send(REQUEST, Response.BridgeState.class), (result, problem) -> {
+                polling = false;
+                state = result == null ? Response.BridgeState.UNKNOWN : result;
+                if (problem != null
+                        && Problems.unwrap(problem) instanceof BridgeException rejection
+                        && Frames.isUnknown(REQUEST, rejection)) {
+                    unsupported = hello.bridgeVersion();
+                } else if (problem != null && !warned) {
+                    LOG.info(
+                            "cannot read the storage bridge's hook failures and disks; retrying: {}",
+                            problem.getMessage());
+                }
+                warned = problem != null;
+            });
+        }
+    }
+
+    /** Returns the part of a state that the heartbeat carries. Pure. */
+    static BridgeCondition condition(Response.BridgeState state) {
+        return new BridgeCondition(
+                state.hooks().stream()
+                        .filter(hook -> hook.ageMs() < RECENT_MS)
+                        .map(Response.HookCount::hook)
+                        .toList(),
+                state.unavailable(),
+                state.logDirs().stream()
+                        .filter(Response.LogDir::low)
+                        .collect(Collectors.toMap(Response.LogDir::path, Response.LogDir::floorBytes, Math::max)));
+    }
+}
