@@ -21,6 +21,7 @@ final class ScriptsTest {
             Path.of("src", "test"),
             Path.of("..", "docker"),
             Path.of("package"),
+            Path.of("write-redirects"),
             Path.of("build-info", "write-commit"),
             Path.of("..", "cli", "mirrorctl"),
             Path.of("..", "bench", "run"));
