@@ -50,6 +50,9 @@ jobs:
           - test: ClaimsIT
             options: -Dclaims.minutes=60
             outcomes: " ms  (seed [0-9]+:|VIOLATION|OUTCOME)"
+          - test: TwinIT
+            options: -Dtwin.minutes=60
+            outcomes: " twin: seed-"
           - test: DisasterIT
             options: -Dconsistent.seed=${{ github.run_id }}00 -Dconsistent.rounds=26
             outcomes: seed=[0-9]+|SUMMARY
@@ -65,10 +68,14 @@ jobs:
         with:
           distribution: temurin
           java-version: "17"
+      # As root, because histories with a full disk mount volumes.
       - run: >-
+          sudo --preserve-env --set-home env "PATH=$PATH"
           ./mvnw -B -pl it -am verify -Dit.test="$TEST" -Dtest=none -Dtest.jvm.args="$OPTIONS"
           -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
         timeout-minutes: 100
+      - if: always()
+        run: sudo chown -R "$USER" it/target
       - name: Print each seed, its scenario and its outcome
         if: always()
         run: grep -hE "$OUTCOMES" it/target/failsafe-reports/*".$TEST-output.txt"

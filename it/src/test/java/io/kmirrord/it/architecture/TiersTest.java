@@ -18,7 +18,7 @@ final class TiersTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final String FIRST_TIER = "invariant";
     private static final String SUITE = "SharedFixturesIT";
-    private static final int INVARIANTS = 22;
+    private static final int INVARIANTS = 23;
 
     private static final List<Source> SOURCES = new ArrayList<>();
     private static final List<String> SHARDS = new ArrayList<>();
