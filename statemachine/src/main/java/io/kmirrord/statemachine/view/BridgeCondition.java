@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What is wrong with a node's linked storage bridge. Stored in heartbeats. Immutable.
+ * The faults of a node's linked storage bridge. Stored in heartbeats. Immutable.
  *
  * @param failedHooks the hooks that have failed in the last hour
  * @param unavailable the features that did not link

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.link;
 
-/** What each hook is for, as sentences for the operator. The names are the values of a metric's label. */
+/** The purpose of each hook, as sentences for the operator. The names are the values of a metric's label. */
 public enum Hook {
     SHARED_SERVER(
             Feature.CORE,
