@@ -21,6 +21,7 @@ import io.kmirrord.daemon.partition.Engine;
 import io.kmirrord.daemon.partition.GroupSettling;
 import io.kmirrord.daemon.partition.LocalLeadership;
 import io.kmirrord.daemon.partition.SourceClients;
+import io.kmirrord.daemon.rehearsal.Rehearser;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.sync.accounts.AdminAccounts;
 import io.kmirrord.daemon.sync.acls.AdminAcls;
@@ -96,7 +97,7 @@ final class Coordination implements AutoCloseable {
     private final ForgottenFences forgotten;
     private final HoldWatch holds;
     private final HeartbeatWriter heartbeatWriter;
-    private final Supplier<Rehearsal> rehearsal;
+    private final Rehearser rehearser;
     private final GroupSettling settling;
     private final String stateTopic;
     private final Set<Integer> led = new HashSet<>();
@@ -110,10 +111,8 @@ final class Coordination implements AutoCloseable {
             StateWriter writer,
             AllowedAddresses addresses,
             SourceClients sourceClients,
-            NettyResources network,
-            Supplier<Rehearsal> rehearsal) {
+            NettyResources network) {
         this.topic = topic;
-        this.rehearsal = rehearsal;
         controller = new ControllerCalls(bridge, config.runtime().backoff(), GATHERING);
         StateTopicConfig impatient = config.destination().state().withTimeout(HEARTBEAT_TIMEOUT);
         heartbeats = StateClients.plainWriter(impatient, topic);
@@ -163,7 +162,7 @@ final class Coordination implements AutoCloseable {
         forgotten.start();
         holds = new HoldWatch(node, bridge, topic, System::currentTimeMillis);
         holds.start();
-        heartbeatWriter = startHeartbeats(config, bridge, parts, addresses);
+        rehearser = new Rehearser(config, hello.nodeId(), bridge, topic, admin); topic.listen(rehearser); heartbeatWriter = startHeartbeats(config, bridge, parts, addresses);
         settling = settling(
                 groups,
                 shares,
@@ -186,8 +185,7 @@ final class Coordination implements AutoCloseable {
                 mirrors::coordinated,
                 forgotten::topics,
                 holds::topics,
-                holds::moved,
-                rehearsal,
+                holds::moved, rehearser::last,
                 controller::supportsConsistentFailover,
                 config.runtime().heartbeatInterval(),
                 System::currentTimeMillis);
@@ -228,6 +226,11 @@ final class Coordination implements AutoCloseable {
 
     private String idOfStops(int nodeId, String mirror) {
         return "kmirrord-" + stateTopic + "-stops-" + nodeId + "-" + mirror;
+    }
+
+    /** Thread-safe. */
+    Rehearsal rehearsal() {
+        return rehearser.last();
     }
 
     GroupSettling settling() {
@@ -333,6 +336,7 @@ final class Coordination implements AutoCloseable {
 
     @Override
     public void close() {
+        rehearser.close();
         mirrors.close();
         disks.close();
         heartbeats.close();

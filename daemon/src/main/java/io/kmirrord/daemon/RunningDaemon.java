@@ -15,7 +15,6 @@ import io.kmirrord.daemon.partition.EffectObserver;
 import io.kmirrord.daemon.partition.Engine;
 import io.kmirrord.daemon.partition.EngineParts;
 import io.kmirrord.daemon.partition.LocalLeadership;
-import io.kmirrord.daemon.rehearsal.Rehearser;
 import io.kmirrord.daemon.replication.Limits;
 import io.kmirrord.daemon.rpo.RpoDestination;
 import io.kmirrord.daemon.rpo.RpoParts;
@@ -56,7 +55,6 @@ final class RunningDaemon implements AutoCloseable {
     private final Coordination coordination;
     private final NodeRequests requests;
     private final Verifier verifier;
-    private final Rehearser rehearser;
     private final RpoDestination rpo;
 
     /** Starts; nothing is led before the first leadership is reported. */
@@ -83,11 +81,8 @@ final class RunningDaemon implements AutoCloseable {
                 new SourceProfiles(config.sources().dir(), config.sources().unlistedAllowed(), Coordination.host());
         ProfiledSources sources = new ProfiledSources(
                 profiles, addresses, network, config.destination().stateTopic());
-        rehearser = new Rehearser(config, hello.nodeId(), bridge, topic);
-        topic.listen(rehearser);
-        status.rehearsal(rehearser::last);
-        coordination = new Coordination(
-                config, bridge, node, hello, topic, writer, addresses, sources, network, rehearser::last);
+        coordination = new Coordination(config, bridge, node, hello, topic, writer, addresses, sources, network);
+        status.rehearsal(coordination::rehearsal);
         SalvageStore salvages = new SalvageStore(
                 config.destination().salvageDir(),
                 new SalvageStore.Owner(hello.nodeId(), Coordination.host()),
@@ -184,7 +179,6 @@ final class RunningDaemon implements AutoCloseable {
 
     @Override
     public void close() {
-        rehearser.close();
         verifier.close();
         coordination.close();
         requests.close();

@@ -147,7 +147,7 @@ public final class GoalCheck {
                     partition,
                     name,
                     GoalStatus.WAITING,
-                    fault.get().text(),
+                    "its leader's rehearsal failed: " + fault.get().text(),
                     Reasons.of(FindingCode.REHEARSAL_FAILED, fault.get().reason())
                             .remedyFor(desired.mirror()));
         }

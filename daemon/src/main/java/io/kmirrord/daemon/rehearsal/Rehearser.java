@@ -6,6 +6,7 @@ import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.config.DaemonConfig;
 import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.shard.TaskThread;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.FindingCode;
@@ -20,6 +21,7 @@ import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateTopic;
+import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.LiveCredentials;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -29,10 +31,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Rehearses periodically, for each readiness request, after a change of the credentials, and after a stop was requested. Thread-safe; does not block. */
+/** Rehearses periodically, for each readiness request, after a change of the credentials, after a stop was requested, and when
+ * the state topic falls silent. Thread-safe; does not block. */
 public final class Rehearser implements StateTopic.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Rehearser.class);
 
@@ -45,11 +50,15 @@ public final class Rehearser implements StateTopic.Listener, AutoCloseable {
     private static final Duration AFTER_STOP = Duration.ofSeconds(10);
 
     private static final Duration TICK = Duration.ofSeconds(5);
+    /** Two of this daemon's own heartbeats are then missing, and it would miss a readiness request too. */
+    private static final Duration SILENCE = Duration.ofSeconds(10);
+
     private static final int MOST_REQUESTS = 50;
     private static final Duration REQUEST_KEPT = Duration.ofMinutes(2);
 
     private final FailoverPath path;
     private final StateTopic topic;
+    private final Admin admin;
     private final Optional<LiveCredentials> credentials;
     private final TaskThread thread = new TaskThread("kmirrord-rehearsal", "destination");
     private final TaskThread.Task task;
@@ -59,17 +68,21 @@ public final class Rehearser implements StateTopic.Listener, AutoCloseable {
     private final Map<String, Long> requestedNs = new LinkedHashMap<>();
 
     private long testedRevision;
+    private long testedNs = System.nanoTime();
+    private volatile long readNs = System.nanoTime();
     private volatile Rehearsal last = Rehearsal.NONE;
 
     /** Starts the thread. The first rehearsal follows shortly after this is added as a listener of the topic. */
-    public Rehearser(DaemonConfig config, int nodeId, BridgeClient bridge, StateTopic topic) {
+    public Rehearser(DaemonConfig config, int nodeId, BridgeClient bridge, StateTopic topic, Admin admin) {
+        this.admin = admin;
         this.path = new FailoverPath(config.destination(), nodeId, bridge);
         this.topic = topic;
         credentials = LiveCredentials.in(config.destination().client());
         task = new TaskThread.Task(
                 "rehearsal of a failover", false, config.runtime().backoff(), this::rehearse);
-        thread.after(TICK, new TaskThread.Task("test of new credentials", false, task.backoff(), () -> {
-            if (revision() != testedRevision) {
+        thread.after(TICK, new TaskThread.Task("scheduling of rehearsals", false, task.backoff(), () -> {
+            long silentNs = readNs + SILENCE.toNanos();
+            if (revision() != testedRevision || (testedNs - silentNs < 0 && System.nanoTime() - silentNs > 0)) {
                 thread.soon(task);
             }
             return TICK;
@@ -83,6 +96,7 @@ public final class Rehearser implements StateTopic.Listener, AutoCloseable {
 
     @Override
     public void changed(StateView view, List<StateRecord> records) {
+        readNs = System.nanoTime();
         if (records.isEmpty()) {
             // A command still waits for this daemon after the coordinator has responded.
             view.mirrors().stream()
@@ -129,13 +143,18 @@ public final class Rehearser implements StateTopic.Listener, AutoCloseable {
     private Duration rehearse() {
         long startNs = System.nanoTime();
         testedRevision = revision();
+        testedNs = startNs;
         if (!isLinked()) {
-            // The broker is down or has no working bridge, which has its own findings.
-            last = new Rehearsal(List.of(), history.next(List.of(), startNs));
-            return RETRY;
+            return postponed(startNs);
         }
         List<String> requests = recentRequests(startNs);
         List<Failed> failures = path.rehearse(Calls.await(() -> topic.read(Rehearser::salvaging)));
+        if (failures.stream()
+                        .anyMatch(failed -> failed.reason() == RehearsalReason.BROKER_UNREACHABLE
+                                || failed.reason() == RehearsalReason.CONTROLLER_UNUSABLE)
+                && !isServing()) {
+            return postponed(startNs);
+        }
         if (failures.stream()
                 .map(Failed::reason)
                 .allMatch(Set.of(RehearsalReason.CONTROLLER_UNUSABLE, RehearsalReason.DIRECTORY_UNUSABLE)::contains)) {
@@ -158,6 +177,26 @@ public final class Rehearser implements StateTopic.Listener, AutoCloseable {
     public static String explained(Rehearsal.Fault fault) {
         return "a failover could fail: " + fault.text() + "; "
                 + Reasons.of(FindingCode.REHEARSAL_FAILED, fault.reason()).remedy();
+    }
+
+    /** A broker that is down or has no working bridge opens no partition, and has its own findings. */
+    private Duration postponed(long startNs) {
+        last = new Rehearsal(List.of(), history.next(List.of(), startNs));
+        return RETRY;
+    }
+
+    /** Uses the open connections. The bridge already responds while its broker, which may be the only bootstrap address, recovers its logs. */
+    private boolean isServing() {
+        try {
+            DescribeClusterOptions options = new DescribeClusterOptions().timeoutMs((int) RETRY.toMillis());
+            return Calls.await(
+                            () -> Answers.future(admin.describeCluster(options).nodes()))
+                    .stream()
+                    .anyMatch(broker -> broker.id() == path.nodeId());
+        } catch (NoAnswerException e) {
+            LOG.debug("no broker responds, which the health of the state topic reports", e);
+            return false;
+        }
     }
 
     private boolean isLinked() {

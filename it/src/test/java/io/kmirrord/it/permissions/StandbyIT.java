@@ -67,7 +67,7 @@ final class StandbyIT {
                 standby.failsOver(topic);
                 return;
             }
-            Console check = standby.run("check west --strict --timeout 25s");
+            Console check = standby.run("check west --strict --timeout 30s");
             assertThat(check.out())
                     .as(fault.name())
                     .contains(fault.printed())
@@ -107,7 +107,7 @@ final class StandbyIT {
                 .filter(acl -> acl.pattern().resourceType() == ResourceType.TRANSACTIONAL_ID)
                 .toList();
         standby.acls(false, right);
-        Console failover = standby.run("failover west --yes --timeout 25s --topics " + topic);
+        Console failover = standby.run("failover west --yes --timeout 30s --topics " + topic);
         standby.acls(true, right);
         assertThat(failover.out())
                 .contains("needs WRITE on the transactional ids")
