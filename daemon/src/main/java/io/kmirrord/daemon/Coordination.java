@@ -162,7 +162,9 @@ final class Coordination implements AutoCloseable {
         forgotten.start();
         holds = new HoldWatch(node, bridge, topic, System::currentTimeMillis);
         holds.start();
-        rehearser = new Rehearser(config, hello.nodeId(), bridge, topic, admin); topic.listen(rehearser); heartbeatWriter = startHeartbeats(config, bridge, parts, addresses);
+        rehearser = new Rehearser(config, hello.nodeId(), bridge, topic, admin);
+        topic.listen(rehearser);
+        heartbeatWriter = startHeartbeats(config, bridge, parts, addresses);
         settling = settling(
                 groups,
                 shares,
@@ -185,7 +187,8 @@ final class Coordination implements AutoCloseable {
                 mirrors::coordinated,
                 forgotten::topics,
                 holds::topics,
-                holds::moved, rehearser::last,
+                holds::moved,
+                rehearser::last,
                 controller::supportsConsistentFailover,
                 config.runtime().heartbeatInterval(),
                 System::currentTimeMillis);

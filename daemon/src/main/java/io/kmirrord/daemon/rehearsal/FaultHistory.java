@@ -42,10 +42,8 @@ final class FaultHistory {
         sinceNs = present;
         // A fault of one mirror is kept, or that mirror would look ready.
         return Stream.concat(
-                        faults.stream()
-                                .filter(fault -> fault.mirror().isEmpty())
-                                .limit(MOST_FAULTS),
-                        faults.stream().filter(fault -> !fault.mirror().isEmpty()))
+                        faults.stream().filter(fault -> fault.scope().isEmpty()).limit(MOST_FAULTS),
+                        faults.stream().filter(fault -> !fault.scope().isEmpty()))
                 .toList();
     }
 }

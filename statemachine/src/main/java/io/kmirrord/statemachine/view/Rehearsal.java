@@ -19,11 +19,11 @@ public record Rehearsal(List<String> requestIds, List<Fault> faults) {
      * A step that failed.
      *
      * @param reason the name of a {@code RehearsalReason}, possibly of a later release
-     * @param mirror the only affected mirror; empty if all are affected
+     * @param scope the only affected mirror; empty if all are affected
      * @param text a clause that names the broker, controller, permission or directory
      * @param lasting whether it has outlasted restarts and elections, which makes it a finding
      */
-    public record Fault(String reason, String mirror, String text, boolean lasting) {
+    public record Fault(String reason, String scope, String text, boolean lasting) {
         public Fault {
             text = Printable.line(text);
         }
@@ -37,7 +37,7 @@ public record Rehearsal(List<String> requestIds, List<Fault> faults) {
     /** Returns the faults that affect a mirror. */
     public List<Fault> of(String mirror) {
         return faults.stream()
-                .filter(fault -> fault.mirror().isEmpty() || fault.mirror().equals(mirror))
+                .filter(fault -> fault.scope().isEmpty() || fault.scope().equals(mirror))
                 .toList();
     }
 }

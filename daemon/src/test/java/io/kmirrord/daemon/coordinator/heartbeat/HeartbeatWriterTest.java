@@ -7,10 +7,13 @@ import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.fake.FakeBridge;
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.statemachine.codec.Decoded;
+import io.kmirrord.statemachine.codec.StateCodec;
 import io.kmirrord.statemachine.settings.AllowedAddresses;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Rehearsal;
+import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.testkit.process.Poll;
 import java.io.IOException;
@@ -27,6 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 final class HeartbeatWriterTest {
+    private volatile Rehearsal rehearsal = Rehearsal.NONE;
     private final FakeBridge bridge = new FakeBridge();
     private final FakeStateTopic topic = new FakeStateTopic();
     private final FakeStateTopic ofStates = new FakeStateTopic();
@@ -51,7 +55,7 @@ final class HeartbeatWriterTest {
                         List::of,
                         List::of,
                         List::of,
-                        () -> Rehearsal.NONE,
+                        () -> rehearsal,
                         this::query,
                         HeartbeatWriter.INTERVAL,
                         clock::get)
@@ -212,5 +216,22 @@ final class HeartbeatWriterTest {
         topic.put(new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(wrongMs, "host", "1.0", false, wrongMs, ""));
         start();
         awaitBeat(beat -> beat.beat() == 1_000_000);
+    }
+
+    @Test
+    void aFailedRehearsalIsWrittenImmediatelyAndIsAValidRecord() {
+        start();
+        awaitBeat(beat -> beat.rehearsal().equals(Rehearsal.NONE));
+        rehearsal = new Rehearsal(
+                List.of("id-readiness"),
+                List.of(
+                        new Rehearsal.Fault("BROKER_UNREACHABLE", "", "of all mirrors", false),
+                        new Rehearsal.Fault("DIRECTORY_UNUSABLE", "west", "of one", true)));
+        awaitBeat(beat -> beat.rehearsal().equals(rehearsal));
+        StateRecord written = new StateRecord(
+                new RecordKey.Heartbeat(3), topic.ask(view -> view.heartbeats().get(3)));
+        StateCodec codec = new StateCodec();
+        assertThat(codec.decode(codec.encode(written.key()), codec.encode(written.value())))
+                .isEqualTo(new Decoded.Known(written));
     }
 }
