@@ -54,6 +54,12 @@ final class MissingFeaturesIT {
                                     "kmirrord_bridge_hook_failures_total{hook=\"APPEND\"} 0.0",
                                     "kmirrord_log_dir_floor_bytes{dir=");
                 });
+        Records.create(sites.cluster("west"), "archive", 1, 1);
+        assertThat(
+                        sites.run(
+                                ExitCode.REFUSED,
+                                "--cluster east create tiered --source west --topics archive --set topic.config.remote.storage.enable=true --check"))
+                .contains("nodes [1] is too old for tiered storage");
         assertThat(sites.run(ExitCode.REFUSED, TwoSites.switchoverTo("east") + " --timeout 20s"))
                 .contains("lacks the feature 'switchover'");
         Records.write(sites.cluster("west"), "orders", 1, 5);

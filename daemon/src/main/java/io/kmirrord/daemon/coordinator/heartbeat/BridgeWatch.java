@@ -11,7 +11,6 @@ import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,8 +26,8 @@ final class BridgeWatch {
     private boolean polling;
     private boolean warned;
 
-    /** The version of a bridge that does not know the request. */
-    private String unsupported = "";
+    /** Whether the bridge does not know the request, which only a restart of the broker changes. */
+    private boolean unsupported;
 
     BridgeWatch(EventQueue queue, BridgeClient bridge) {
         this.queue = queue;
@@ -39,9 +38,10 @@ final class BridgeWatch {
         return state;
     }
 
-    /** Sends a request, unless one is in flight. {@code hello} is null without a linked bridge. */
-    void poll(Response.@Nullable Hello hello) {
-        if (hello == null || hello.bridgeVersion().equals(unsupported)) {
+    /** Sends a request, unless one is in flight. */
+    void poll(boolean linked) {
+        unsupported &= linked;
+        if (!linked || unsupported) {
             state = Response.BridgeState.UNKNOWN;
         } else if (!polling) {
             polling = true;
@@ -51,7 +51,7 @@ final class BridgeWatch {
                 if (problem != null
                         && Problems.unwrap(problem) instanceof BridgeException rejection
                         && Frames.isUnknown(REQUEST, rejection)) {
-                    unsupported = hello.bridgeVersion();
+                    unsupported = true;
                 } else if (problem != null && !warned) {
                     LOG.info(
                             "cannot read the storage bridge's hook failures and disks; retrying: {}",

@@ -208,7 +208,7 @@ public final class HeartbeatWriter {
                         || !condition.equals(BridgeWatch.condition(watch.state()))
                         || !rehearsed.equals(rehearsal.get())
                         || !served.equals(requests.types()))) {
-            watch.poll(hello == null || hello.adapter() == null ? null : hello);
+            watch.poll(hello != null && hello.adapter() != null);
             write(now, time);
         }
         queue.schedule(this::check, CHECK_EVERY);

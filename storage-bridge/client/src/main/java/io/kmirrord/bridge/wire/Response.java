@@ -234,6 +234,9 @@ public sealed interface Response {
         /** The feature that the source of a switchover needs. */
         public static final String SWITCHOVER = "switchover";
 
+        /** The feature that every broker needs for a tiered mirror topic. */
+        public static final String TIERED_STORAGE = "tiered storage";
+
         /** Stands for a bridge that has not reported. */
         public static final BridgeState UNKNOWN = new BridgeState(List.of(), List.of(), List.of());
     }

@@ -69,7 +69,7 @@ public final class DiskSpace {
     /** Returns whether an append of this broker fits. If so, the caller must {@link #release} its bytes after the write. */
     public boolean reserve(String logDir, long bytes) {
         reserved.addAndGet(bytes);
-        if (fits(logDir)) {
+        if (fits(logDir, bytes)) {
             return true;
         }
         release(bytes);
@@ -87,20 +87,22 @@ public final class DiskSpace {
         grants.put(grantee, new Claim(needed, System.nanoTime()));
         long spare = Math.min(MAX_SPARE_BYTES, Math.max(0, measure(logDir).room() - claimed(logDir)) / SPARE_DIVISOR);
         grants.put(grantee, new Claim(needed + spare, System.nanoTime()));
-        if (fits(logDir)) {
+        if (fits(logDir, query.neededBytes())) {
             return query.neededBytes() + spare;
         }
         grants.put(grantee, new Claim(query.unfetchedBytes(), System.nanoTime()));
         return -1;
     }
 
-    /** Returns whether all claims fit; otherwise notes their sum. */
-    private boolean fits(String logDir) {
+    /** Returns whether all claims fit; otherwise notes the size of the rejected append. */
+    private boolean fits(String logDir, long bytes) {
         long claimed = claimed(logDir);
         if (volume(logDir).room() >= claimed + AMPLE_BYTES || measure(logDir).room() >= claimed) {
             return true;
         }
-        rejected.put(logDir, new Claim(Math.max(1, claimed), System.nanoTime()));
+        if (bytes > 0) {
+            rejected.put(logDir, new Claim(bytes, System.nanoTime()));
+        }
         return false;
     }
 
@@ -126,10 +128,12 @@ public final class DiskSpace {
         });
     }
 
-    /** Returns whether an append would be rejected: any, or the last that was, beside the same other claims. */
+    /** Returns whether an append would be rejected: any, or one as large as the last that was. */
     public boolean isLow(String logDir) {
         Claim last = rejected.get(logDir);
-        long bytes = last != null && System.nanoTime() - last.atNanos() < REJECTED_NANOS ? last.bytes() : 1;
+        long bytes = last != null && System.nanoTime() - last.atNanos() < REJECTED_NANOS
+                ? last.bytes() + claimed(logDir)
+                : 1;
         return volume(logDir).room() < bytes;
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka;
 
+import io.kmirrord.bridge.link.Hook;
 import io.kmirrord.bridge.wire.BridgeException;
 import java.util.concurrent.locks.Lock;
 import kafka.cluster.Partition;
@@ -60,6 +61,7 @@ public final class RecoveryPoints {
                 truncateActiveSegment(replicaManager, log.get(), offset);
                 return true;
             } catch (Throwable e) {
+                HookFailures.count(Hook.TRUNCATION);
                 // Kafka must not repeat it: it could find nothing left to truncate, and miss the failure.
                 return e;
             }

@@ -7,7 +7,7 @@ import io.kmirrord.bridge.wire.Response;
 public enum Feature {
     CORE("fences and correct logs", "The bridge installs no hooks and rejects every operation"),
     TIERED_STORAGE(
-            "tiered storage",
+            Response.BridgeState.TIERED_STORAGE,
             "Tiered mirror topics cannot be created, appended to or truncated, and with fences.required the broker does not start while one exists"),
     SWITCHOVER(
             Response.BridgeState.SWITCHOVER,

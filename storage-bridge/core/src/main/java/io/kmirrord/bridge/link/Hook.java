@@ -13,12 +13,12 @@ public enum Hook {
     CONTROLLER_CALL(
             Feature.CORE,
             "Serves the controller operations of other bridges.",
-            "No.",
+            "Writes holds, RPO limits and the range of producer ids.",
             "The operation fails, and the daemon retries it."),
     METADATA(
             Feature.CORE,
             "Loads fences, holds and limits before the broker applies the metadata.",
-            "No.",
+            "Only topics under a hold or an RPO limit.",
             "The previous fences stay in force."),
     APPEND(
             Feature.CORE,
@@ -111,7 +111,7 @@ public enum Hook {
             Feature.ISOLATION,
             "Writes one recovery point checkpoint for many of a follower's truncations.",
             "No.",
-            "Kafka truncates the log.");
+            "Kafka truncates the log. If the truncation itself fails, the replica fetcher gets the exception, as without the hook.");
 
     private final Feature feature;
     private final String purpose;

@@ -48,6 +48,7 @@ final class DiskSpaceTest {
         assertThat(space.isLow(".")).isTrue();
         assertThat(space.reserve(".", most)).isFalse();
         assertThat(space.grant(".", new DiskQuery(1, DIRECTORY, 0, 0))).isPositive();
+        assertThat(space.isLow(".")).isFalse();
         assertThat(space.reserve(".", most)).isTrue();
     }
 

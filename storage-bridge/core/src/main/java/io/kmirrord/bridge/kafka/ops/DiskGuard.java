@@ -44,7 +44,10 @@ final class DiskGuard implements ImageListener {
     private final BrokerNode node;
     private final Supplier<MetadataImage> metadata;
     private final Map<Directory, FollowerGrant> grants = new ConcurrentHashMap<>();
-    private final Map<Integer, PeerLink> peers = new ConcurrentHashMap<>();
+
+    /** Not those of the truncation checks, which can take seconds. */
+    private final Map<Incarnation, PeerLink> peers = new ConcurrentHashMap<>();
+
     private final ExecutorService renewer = ControllerThreads.pool("disks", 1);
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
@@ -52,8 +55,19 @@ final class DiskGuard implements ImageListener {
         Response.Appended run() throws BridgeException;
     }
 
-    /** A broker that restarts forgets its grants, and gets a new epoch. */
-    private record Directory(int broker, long brokerEpoch, Uuid id) {}
+    /** A broker that restarts forgets its grants, can have another address, and gets a new epoch. */
+    private record Incarnation(int broker, long epoch) {
+        static Incarnation of(BrokerRegistration broker) {
+            return new Incarnation(broker.id(), broker.epoch());
+        }
+
+        boolean runsIn(MetadataImage image) {
+            BrokerRegistration now = image.cluster().broker(broker);
+            return now != null && !now.fenced() && now.epoch() == epoch;
+        }
+    }
+
+    private record Directory(Incarnation broker, Uuid id) {}
 
     DiskGuard(BrokerNode node, Supplier<MetadataImage> metadata) {
         this.node = node;
@@ -96,14 +110,14 @@ final class DiskGuard implements ImageListener {
             Uuid directory = partition.directories[index];
             if (broker != null && broker.id() != node.nodeId() && !broker.fenced() && broker.hasOnlineDir(directory)) {
                 running.add(grants.computeIfAbsent(
-                        new Directory(broker.id(), broker.epoch(), directory), key -> newGrant(broker, directory)));
+                        new Directory(Incarnation.of(broker), directory), key -> newGrant(broker, directory)));
             }
         }
         return running;
     }
 
     private FollowerGrant newGrant(BrokerRegistration broker, Uuid directory) {
-        PeerLink link = peers.computeIfAbsent(broker.id(), id -> new PeerLink(node, PeerLink.Purpose.DISKS));
+        PeerLink link = peers.computeIfAbsent(Incarnation.of(broker), key -> new PeerLink(node));
         Optional<Node> address = PeerLink.address(node, broker);
         return new FollowerGrant(
                 broker.id(),
@@ -112,20 +126,21 @@ final class DiskGuard implements ImageListener {
                         : link.send(
                                 address.get(),
                                 List.of(new DiskQuery(node.nodeId(), directory, unfetched, needed).toName())),
-                partition -> lagBytes(partition, broker.id()),
+                (partition, appended) -> backlog(partition, broker.id(), appended),
                 System::nanoTime);
     }
 
-    /** Returns an upper bound of the bytes between a follower's last fetch and the log end. */
-    private long lagBytes(TopicIdPartition id, int broker) {
+    /** An in-sync follower needs room for its whole lag, which can be from an earlier leader. The catch-up of any other does not count. */
+    private long backlog(TopicIdPartition id, int broker, long appended) {
         ReplicaManager replicas = node.replicaManagerOrNull();
         TopicImage topic = node.fences().topics().getTopic(TopicRules.uuid(id.topicId()));
         Option<Partition> partition = replicas == null || topic == null
                 ? Option.empty()
                 : replicas.onlinePartition(new TopicPartition(topic.name(), id.partition()));
+        boolean catchingUp = topic != null && isCatchingUp(topic.partitions().get(id.partition()), broker);
         if (partition.isEmpty() || !partition.get().isLeader()) {
             // The next leader does not know what this one appended.
-            return topic != null && isCatchingUp(topic.partitions().get(id.partition()), broker) ? Long.MAX_VALUE : 0;
+            return catchingUp ? appended : 0;
         }
         Option<UnifiedLog> log = partition.get().log();
         Option<org.apache.kafka.server.replica.Replica> follower =
@@ -138,6 +153,9 @@ final class DiskGuard implements ImageListener {
         if (fetched.messageOffset >= end.messageOffset) {
             return 0;
         }
+        if (fetched.messageOffsetOnly()) {
+            return appended;
+        }
         // Without the log's lock, which a truncation can hold for seconds.
         long bytes = fetched.segmentBaseOffset == end.segmentBaseOffset
                 ? end.relativePositionInSegment
@@ -147,7 +165,7 @@ final class DiskGuard implements ImageListener {
                         .stream()
                         .mapToLong(LogSegment::size)
                         .sum();
-        return bytes - Math.max(0, fetched.relativePositionInSegment);
+        return Math.min(bytes - fetched.relativePositionInSegment, catchingUp ? appended : Long.MAX_VALUE);
     }
 
     private static boolean isCatchingUp(@Nullable PartitionRegistration partition, int broker) {
@@ -159,10 +177,12 @@ final class DiskGuard implements ImageListener {
     /** Kafka publishes an image at least twice a second. */
     @Override
     public void onImage(MetadataDelta delta, MetadataImage image) {
-        grants.keySet().removeIf(directory -> {
-            BrokerRegistration broker = image.cluster().broker(directory.broker());
-            return broker == null || broker.fenced() || broker.epoch() != directory.brokerEpoch();
+        peers.forEach((broker, link) -> {
+            if (!broker.runsIn(image) && peers.remove(broker, link)) {
+                link.disconnect();
+            }
         });
+        grants.keySet().removeIf(directory -> !directory.broker().runsIn(image));
         if (!grants.isEmpty() && scheduled.compareAndSet(false, true)) {
             renewer.execute(() -> {
                 scheduled.set(false);

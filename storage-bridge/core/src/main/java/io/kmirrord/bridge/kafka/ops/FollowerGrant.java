@@ -13,7 +13,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +31,7 @@ final class FollowerGrant {
     /** The partitions that retry together share one rejection. */
     private static final long REJECTION_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** The wait for a response after an idle time, if the follower had ample room before it. */
+    /** The longest wait once the connection exists, because the waiting threads also serve other partitions and stops. */
     private static final long BRIEF_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final long ABSENT_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -45,7 +44,13 @@ final class FollowerGrant {
         Future<List<String>> request(long unfetchedBytes, long neededBytes);
     }
 
+    /** Returns the bytes of a partition for which the follower must keep room, given an upper bound of those that this leader appended. */
+    interface Backlog {
+        long of(TopicIdPartition partition, long appendedBytes);
+    }
+
     private enum State {
+        NEW,
         GRANTED,
         AMPLE,
         REJECTED,
@@ -55,13 +60,14 @@ final class FollowerGrant {
 
     private final int broker;
     private final Follower follower;
-    private final ToLongFunction<TopicIdPartition> lagBytes;
+    private final Backlog backlog;
     private final LongSupplier nanos;
 
     /** Upper bounds of the bytes that were appended and not yet fetched. */
     private final Map<TopicIdPartition, Long> unfetched = new HashMap<>();
 
-    private State state = State.GRANTED;
+    private State state = State.NEW;
+    private boolean supported;
     private String rejection = "";
     private long remaining;
     private long writing;
@@ -70,11 +76,10 @@ final class FollowerGrant {
     private long grantNanos;
     private @Nullable Future<List<String>> response;
 
-    /** @param lagBytes an upper bound of the follower's lag in a partition */
-    FollowerGrant(int broker, Follower follower, ToLongFunction<TopicIdPartition> lagBytes, LongSupplier nanos) {
+    FollowerGrant(int broker, Follower follower, Backlog backlog, LongSupplier nanos) {
         this.broker = broker;
         this.follower = follower;
-        this.lagBytes = lagBytes;
+        this.backlog = backlog;
         this.nanos = nanos;
         this.requestNanos = nanos.getAsLong();
     }
@@ -92,6 +97,10 @@ final class FollowerGrant {
         }
         if (state == State.REJECTED) {
             throw new BridgeException(ErrorCode.DISK_LOW, rejection);
+        }
+        if (response != null && (state == State.GRANTED || (state == State.AMPLE && remaining < bytes))) {
+            throw new BridgeException(
+                    ErrorCode.DISK_LOW, "broker " + broker + " has not confirmed its free disk space yet");
         }
         remaining -= bytes;
         takenSinceRequest += bytes;
@@ -114,7 +123,7 @@ final class FollowerGrant {
 
     private boolean isDue(long bytes) {
         long interval = switch (state) {
-            case GRANTED, AMPLE -> remaining < bytes ? 0 : RENEW_NANOS;
+            case NEW, GRANTED, AMPLE -> remaining < bytes ? 0 : RENEW_NANOS;
             case REJECTED -> REJECTION_NANOS;
             case ABSENT -> RENEW_NANOS;
             case UNSUPPORTED -> UNSUPPORTED_NANOS;
@@ -124,14 +133,16 @@ final class FollowerGrant {
 
     /** Returns how long after its request an append waits for a response. */
     private long patience(long bytes) {
-        if (state == State.AMPLE && remaining >= bytes) {
-            return nanos.getAsLong() - grantNanos < 2 * RENEW_NANOS ? 0 : BRIEF_NANOS;
-        }
-        return state == State.ABSENT || state == State.UNSUPPORTED ? 0 : ABSENT_NANOS;
+        return switch (state) {
+            case NEW -> ABSENT_NANOS;
+            case AMPLE -> remaining >= bytes && nanos.getAsLong() - grantNanos < 2 * RENEW_NANOS ? 0 : BRIEF_NANOS;
+            case GRANTED, REJECTED -> BRIEF_NANOS;
+            case ABSENT, UNSUPPORTED -> 0;
+        };
     }
 
     private void request(long bytes) {
-        unfetched.replaceAll((partition, appended) -> Math.min(appended, lagBytes.applyAsLong(partition)));
+        unfetched.replaceAll(backlog::of);
         unfetched.values().removeIf(left -> left <= 0);
         takenSinceRequest = 0;
         requestNanos = nanos.getAsLong();
@@ -148,7 +159,7 @@ final class FollowerGrant {
             response = null;
         } catch (TimeoutException e) {
             // A full broker that is also slow stays full until the request fails or the controller fences it.
-            if (patienceNanos == ABSENT_NANOS && state != State.REJECTED) {
+            if (nanos.getAsLong() - requestNanos >= ABSENT_NANOS && state != State.REJECTED) {
                 absent("no response within " + TimeUnit.NANOSECONDS.toSeconds(ABSENT_NANOS) + " s");
             }
         } catch (ExecutionException e) {
@@ -161,7 +172,13 @@ final class FollowerGrant {
     }
 
     private void accept(List<String> results) {
-        if (results.isEmpty()) {
+        supported |= !results.isEmpty();
+        if (results.isEmpty() && supported) {
+            absent("it rejected the request");
+        } else if (results.isEmpty()) {
+            LOG.info(
+                    "broker {} grants no disk space, which needs storage bridge 0.6.0 and CLUSTER_ACTION; mirroring ignores its floor",
+                    broker);
             state = State.UNSUPPORTED;
         } else if (results.get(0).matches("\\d{1,18}")) {
             long granted = Long.parseLong(results.get(0));

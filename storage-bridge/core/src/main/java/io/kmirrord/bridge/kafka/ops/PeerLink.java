@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import kafka.server.BlockingSend;
 import org.apache.kafka.common.Node;
@@ -27,6 +28,8 @@ import org.slf4j.LoggerFactory;
 final class PeerLink {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.replicas");
 
+    private static final AtomicInteger LINKS = new AtomicInteger();
+
     private final Connector connector;
     private final LongSupplier nanos;
     private final ExecutorService thread = ControllerThreads.pool("peer", 1);
@@ -41,20 +44,14 @@ final class PeerLink {
         BlockingSend open(Node broker) throws BridgeException;
     }
 
-    /** Each has its own connection, because a truncation check can take seconds, and appends wait for disk queries. */
-    enum Purpose {
-        TRUNCATIONS,
-        DISKS
+    PeerLink(BrokerNode node) {
+        this(node, LINKS.getAndIncrement());
     }
 
-    PeerLink(BrokerNode node, Purpose purpose) {
+    private PeerLink(BrokerNode node, int number) {
         this(
-                broker -> node.line()
-                        .brokerChannel(
-                                node.replicaManager().config(),
-                                node.sharedServer(),
-                                broker,
-                                purpose == Purpose.DISKS ? 1 : 0),
+                broker ->
+                        node.line().brokerChannel(node.replicaManager().config(), node.sharedServer(), broker, number),
                 System::nanoTime);
     }
 
@@ -87,6 +84,17 @@ final class PeerLink {
                 return exchangeOrReconnect(broker, queries);
             } finally {
                 sentNanos = null;
+            }
+        });
+    }
+
+    /** Closes the connection after the requests that were sent. Does not block. */
+    void disconnect() {
+        thread.execute(() -> {
+            if (channel != null) {
+                channel.initiateClose();
+                channel.close();
+                channel = null;
             }
         });
     }

@@ -200,7 +200,7 @@ final class TruncationChecks implements TruncationQueries.Service {
         Optional<Node> address = PeerLink.address(node, image.cluster().broker(broker));
         return address.isEmpty()
                 ? CompletableFuture.failedFuture(new IOException("it is offline"))
-                : peers.computeIfAbsent(broker, id -> new PeerLink(node, PeerLink.Purpose.TRUNCATIONS))
+                : peers.computeIfAbsent(broker, id -> new PeerLink(node))
                         .send(
                                 address.get(),
                                 queries.stream().map(TruncationQuery::toName).toList());

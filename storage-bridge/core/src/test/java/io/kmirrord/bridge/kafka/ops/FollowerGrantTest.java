@@ -26,7 +26,8 @@ final class FollowerGrantTest {
     private Duration now = Duration.ZERO;
     private Duration silence = Duration.ZERO;
     private long lagBytes = Long.MAX_VALUE;
-    private final FollowerGrant grant = new FollowerGrant(3, this::request, partition -> lagBytes, () -> now.toNanos());
+    private final FollowerGrant grant = new FollowerGrant(
+            3, this::request, (partition, appended) -> Math.min(appended, lagBytes), () -> now.toNanos());
 
     private Future<List<String>> request(long unfetched, long needed) {
         requests.add(unfetched + "+" + needed);
@@ -109,6 +110,29 @@ final class FollowerGrantTest {
         append(2);
         append(3);
         assertThat(requests).containsExactly("0+1", "0+2");
+    }
+
+    @Test
+    void aSlowResponseIsAwaitedByRetriesUntilTheFollowerCountsAsAbsent() throws BridgeException {
+        respond("10");
+        append(10);
+        response = new CompletableFuture<>();
+        silence = Duration.ofSeconds(1);
+        assertThatThrownBy(() -> append(1)).hasMessageContaining("has not confirmed");
+        now = now.plusSeconds(4);
+        append(1);
+        assertThat(requests).containsExactly("0+10", "10+1");
+    }
+
+    @Test
+    void oneErrorResponseDoesNotDisableTheFloor() throws BridgeException {
+        respond("1");
+        append(1);
+        respond();
+        append(1);
+        respond("full");
+        now = now.plusSeconds(1);
+        assertThatThrownBy(() -> append(1)).hasMessage("full");
     }
 
     @Test
