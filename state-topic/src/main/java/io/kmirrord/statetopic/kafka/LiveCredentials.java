@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.memory.MemoryPool;
 import org.apache.kafka.common.network.ChannelBuilder;
 import org.apache.kafka.common.network.ChannelMetadataRegistry;
@@ -150,10 +151,16 @@ public final class LiveCredentials {
                 String id, SelectionKey key, int maxReceiveSize, MemoryPool pool, ChannelMetadataRegistry registry) {
             Revision wanted = latest;
             if (wanted.number() != loaded) {
-                ChannelBuilder previous = delegate;
-                delegate = load(wanted);
-                loaded = wanted.number();
-                previous.close();
+                try {
+                    ChannelBuilder previous = delegate;
+                    delegate = load(wanted);
+                    loaded = wanted.number();
+                    previous.close();
+                } catch (KafkaException e) {
+                    LOG.debug(
+                            "a file has become unusable since the reload, which the rehearsal reports; keeping the loaded credentials",
+                            e);
+                }
             }
             synchronized (connections) {
                 connections.put((SocketChannel) key.channel(), loaded);

@@ -35,6 +35,11 @@ public enum RehearsalReason {
         return Stream.of(values())
                 .filter(reason -> reason.name().equals(stored))
                 .findFirst()
-                .map(reason -> new Reasons.Row(MoveRule.NO_FAILOVER, reason.meaning, reason.remedy));
+                .map(reason -> new Reasons.Row(reason.rule(), reason.meaning, reason.remedy));
+    }
+
+    /** Planned moves truncate nothing on the destination. */
+    private MoveRule rule() {
+        return this == DIRECTORY_UNUSABLE ? MoveRule.WEAKER : MoveRule.NO_FAILOVER;
     }
 }
