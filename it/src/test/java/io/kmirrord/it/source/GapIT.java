@@ -205,6 +205,8 @@ class GapIT {
         assertThat(Poll.until(
                         SOON,
                         () -> describe(MIRROR, "expired").path("sourceOffset").asLong() == COPIED + 100
+                                // A report from the pause already has that offset.
+                                && describe(MIRROR, "expired").path("lag").asLong(-1) == 0
                                 && metric(lag) == 0))
                 .isTrue();
         requireGap("expired", COPIED, COPIED + 100);
