@@ -62,7 +62,7 @@ public interface WireClient extends AutoCloseable {
     Optional<PartitionLeader> leader(TopicPartition partition);
 
     /**
-     * Completes when any broker responds on a new connection, even by rejecting TLS. It makes no SASL attempt, so it cannot lock an
+     * Completes when any broker responds on a new connection, even with {@link BrokerTlsException}. It makes no SASL attempt, so it cannot lock an
      * account, and does not learn the cluster id.
      */
     CompletableFuture<Void> probe();

@@ -107,7 +107,7 @@ public record Observation(
 
     /** Returns in UTC since when the source has not responded for one of these partitions; null while it responds to any of their daemons. */
     public @Nullable String sourceAwaySince(Evidence evidence) {
-        if (evidence.sourceResponds()) {
+        if (evidence.sourceResponds() || evidence.partitions().stream().anyMatch(this::isObserved)) {
             return null;
         }
         return evidence.partitions().stream()
@@ -120,6 +120,29 @@ public record Observation(
                 .min(Comparator.naturalOrder())
                 .map(Durations::utc)
                 .orElse(null);
+    }
+
+    /** Returns whether a running daemon has just read the source's end offset of a partition that does not fetch. */
+    private boolean isObserved(PartitionEvidence partition) {
+        PartitionProgress report = reportOf(partition);
+        if (report == null
+                || partition.sourceUnreachable()
+                || (partition.state() != StateName.PAUSED && partition.state() != StateName.FAILED)) {
+            return false;
+        }
+        RecordValue.Heartbeat heartbeat = running(report.confirmation().nodeId());
+        return heartbeat != null && heartbeat.atMs() - report.confirmation().atMs() <= REPORTS_MS;
+    }
+
+    /** Returns whether the last report shows that a partition has caught up at some time, even if it has stopped since. */
+    public boolean hasCaughtUp(PartitionEvidence partition) {
+        PartitionProgress report = reportOf(partition);
+        return report != null && report.lagMs() >= 0;
+    }
+
+    private @Nullable PartitionProgress reportOf(PartitionEvidence partition) {
+        StateView.DesiredTopic desired = facts.topics().get(partition.topic());
+        return desired == null || partition.partition() < 0 ? null : report(desired, partition.partition());
     }
 
     private PartitionEvidence partition(

@@ -76,7 +76,9 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
         return heartbeats.judgedBy(check.call().heartbeats(check.destination()));
     }
 
-    private ChangeReport withUnfinished(ChangeReport report, Evidence evidence) {
+    private ChangeReport withUnfinished(ChangeReport report, Observation seen, Evidence all) {
+        Evidence evidence = all.with(
+                all.partitions().stream().filter(one -> !seen.hasCaughtUp(one)).toList(), all.coverage());
         return check.move() == Move.FAILOVER
                 ? report.with(
                         FirstReplication.unfinished(evidence).map(text -> "warning: " + text).stream()
@@ -95,7 +97,7 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
                 Snapshot.despiteErrors(check.call(), check.destination(), before, check.selected(), judged());
         Evidence known = check.evidence(seen);
         ChangeReport assessed = withFindings(report, seen, known);
-        return new Result(gaps(known).before(withUnfinished(assessed, known)), missing(assessed, known));
+        return new Result(gaps(known).before(withUnfinished(assessed, seen, known)), missing(assessed, known));
     }
 
     /** Completes the report of a command that has waited for its goals. */
@@ -119,7 +121,7 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
                 report.partitions().stream().map(PartitionResult::topic).collect(Collectors.toSet());
         Evidence opened = known.with(seen.evidence(topics::contains).partitions(), known.coverage());
         Result result = withDetails(report, StopDetails.of(after, goals, opened), topics, missing(report, known));
-        return new Result(gaps(opened).after(withUnfinished(result.report(), opened)), result.recorded());
+        return new Result(gaps(opened).after(withUnfinished(result.report(), seen, opened)), result.recorded());
     }
 
     /** Leaves out the topics that another mirror has started since this one stopped them: they are meant to be fenced. */

@@ -91,7 +91,7 @@ record FindingReport(
         return switch (finding.code()) {
             case SOURCE_UNREACHABLE ->
                 mirror.sourceAwaySince() == null
-                        ? (mirror.evidence().sourceResponds()
+                        ? (mirror.evidence().partitions().stream().anyMatch(PartitionEvidence::sourceUnreachable)
                                 ? "the source responds, but not to every daemon"
                                 : "the selected partitions cannot reach their source leaders")
                         : "no response from the source since " + mirror.sourceAwaySince();

@@ -350,4 +350,11 @@ final class EvidenceTest {
                 .doesNotContain("no response");
         assertThat(out("lag west")).contains("may be higher").doesNotContain("no response");
     }
+
+    @Test
+    void theSameHoldsForAPausedMirror() {
+        VerbFixture.obey(cluster, StateName.PAUSED);
+        out("pause west");
+        aSourceThatRespondsToAnotherDaemonIsNotReportedAsLost();
+    }
 }

@@ -106,6 +106,10 @@ final class Links implements AutoCloseable {
     /** Completes with the first broker that responds, so that a slow one does not hide the others. Fails when all have failed. */
     CompletableFuture<Void> probe() {
         List<Link> candidates = candidates();
+        if (!bootstrap.values().containsAll(candidates)) {
+            // A bootstrap name can have been pointed to another cluster, which a probe cannot tell from this one.
+            candidates.removeAll(bootstrap.values());
+        }
         CompletableFuture<Void> result = new CompletableFuture<>();
         List<WireException> failures = new CopyOnWriteArrayList<>();
         for (int turn = 0; turn < candidates.size(); turn++) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.protocol.net;
 
+import io.kmirrord.protocol.BrokerTlsException;
 import io.kmirrord.protocol.ChannelSecurity;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.Peer;
@@ -53,14 +54,14 @@ final class Connector {
         return open(peer, loop, this::handshake);
     }
 
-    /** Completes when the peer responds to ApiVersions, or when TLS fails in a way that takes a running peer. */
+    /** Completes when the peer responds to ApiVersions, or when TLS fails with {@link BrokerTlsException}. */
     CompletableFuture<Void> probe(Peer peer, EventLoop loop) {
         return open(
                 peer,
                 loop,
                 assembled -> versions(assembled).handle((response, failure) -> {
                     assembled.connection().close();
-                    if (failure != null && Futures.unwrap(failure).category() != ErrorCategory.UNAUTHENTICATED) {
+                    if (failure != null && !BrokerTlsException.caused(failure)) {
                         throw Futures.unwrap(failure);
                     }
                     return null;

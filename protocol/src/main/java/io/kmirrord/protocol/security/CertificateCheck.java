@@ -21,7 +21,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     static final class Refused extends CertificateException {
         private static final long serialVersionUID = 1L;
 
-        private Refused(String message, Throwable cause) {
+        Refused(String message, Throwable cause) {
             super(message, cause);
         }
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.protocol.security;
 
+import io.kmirrord.protocol.BrokerTlsException;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.Peer;
 import io.kmirrord.protocol.WireException;
@@ -8,6 +9,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import java.security.cert.CertificateExpiredException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
@@ -41,7 +43,11 @@ final class TlsFailures extends ChannelInboundHandlerAdapter {
     WireException explain(Throwable error) {
         CertificateCheck.Refused refused = find(CertificateCheck.Refused.class, error);
         if (refused != null) {
-            return unauthenticated("TLS with " + peer + " failed: " + refused.getMessage(), error);
+            String message = "TLS with " + peer + " failed: " + refused.getMessage();
+            // The JDK checks the dates only of a chain that leads to a trusted authority.
+            return find(CertificateExpiredException.class, refused) == null
+                    ? unauthenticated(message, error)
+                    : new BrokerTlsException(message, error);
         }
         if (find(NotSslRecordException.class, error) != null) {
             return unauthenticated(
@@ -78,7 +84,7 @@ final class TlsFailures extends ChannelInboundHandlerAdapter {
                     "unsupported_certificate",
                     "unknown_ca",
                     "access_denied" ->
-                unauthenticated(
+                new BrokerTlsException(
                         refusal
                                 + (ownCertificate
                                         ? "the client certificate in ssl.keystore.location has expired, or the broker does not trust its"

@@ -80,12 +80,27 @@ final class FirewallTest {
     }
 
     @Test
-    void aProbeDoesNotWaitForASilentBroker() {
+    void aProbeIgnoresTheBootstrapAddressOnceBrokersAreKnown() {
         try (FakeBroker other = new FakeBroker()) {
             other.script(broker::ordinary);
             try (WireClient client = connected(WireConfig.of(List.of(other.address()), "test", new Random(1))
                     .withAddressMap(config.addressMap()))) {
-                firewall.halfOpen(BOTH);
+                firewall.admit(FaultLink.Admission.RESET);
+                assertThatThrownBy(client.probe()::join).hasMessageContaining("no broker responded");
+            }
+        }
+    }
+
+    @Test
+    void aProbeDoesNotWaitForASilentBroker() {
+        firewall.halfOpen(BOTH);
+        try (FakeBroker other = new FakeBroker();
+                WireClient client = NettyWireClient.create(
+                        WireConfig.of(List.of(broker.address(), other.address()), "test", new Random(1))
+                                .withAddressMap(config.addressMap()),
+                        resources)) {
+            // The order is random, so repeat until the silent one was tried.
+            while (firewall.connections().isEmpty()) {
                 assertThat(client.probe()).succeedsWithin(LIMIT);
             }
         }

@@ -131,7 +131,10 @@ public record ConsistentRun(
     /** Returns the selected topics, after the checks that need no coordinator. */
     private Selection select() {
         Selection selection = destination.readToEnd(plan::select);
-        OffsetGapPlan.requireSupport(mirror(), destination.read(plan::pendingGap), call.heartbeats(destination));
+        long pendingGap = destination.read(plan::pendingGap);
+        if (pendingGap > 0) {
+            OffsetGapPlan.requireSupport(mirror(), pendingGap, call.heartbeats(destination));
+        }
         if (!destination.read(plan::unfinished).isEmpty()
                 || (selection.running().isEmpty() && !selection.rewound().isEmpty())) {
             // The command reports on a failover that has started, whatever has changed since.
