@@ -50,7 +50,9 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         faults.cutOffSource();
         flow.write(topic -> true, List.of(Duration.ZERO));
         Map<String, TopicRules> before = TopicRules.of(flow.active().cluster());
+        Prediction prediction = Prediction.before(flow.operator(), "failover");
         Console result = flow.operator().run("failover", "--yes", "-o", "json");
+        check(prediction, result);
         faults.repair();
         if (!hasMoved("failover", result)) {
             return false;
@@ -80,11 +82,14 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         Console result = insist("failback", overrides -> {
             List<String> options = new ArrayList<>(paired(flow.standby(), flow.active()));
             options.addAll(List.of("--active", flow.active().cluster().name()));
-            JsonNode plan = Operator.json(flow.operator().run("plan failback", words(options, List.of("-o", "json"))));
+            Prediction prediction = Prediction.before(flow.operator(), "failback", words(options, overrides));
+            JsonNode plan = Operator.json(prediction.plan());
             options.addAll(List.of(
                     "--confirm-loss",
                     plan.path("details").path("records to truncate").asText("0")));
-            return flow.operator().run("failback", words(options, overrides));
+            Console attempt = flow.operator().run("failback", words(options, overrides));
+            check(prediction, attempt);
+            return attempt;
         });
         new Audit(flow).activeIsIntact("failback", before);
         if (!hasMoved("failback", result)) {
@@ -150,7 +155,12 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
             }
         };
         Console result = insist(command, overrides -> {
+            Prediction prediction = Prediction.before(flow.operator(), command, words(options, overrides));
+            int changes = pending.size();
             Console attempt = flow.operator().runWith(administrator, command, words(options, overrides));
+            if (pending.size() == changes) {
+                check(prediction, attempt);
+            }
             progressed.append(attempt.err());
             if (isBlocked(attempt) && progressed.indexOf(Moves.COMMITTED) < 0) {
                 concurrent.clear();
@@ -167,6 +177,15 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
                         before,
                         damage -> concurrent.stream().anyMatch(change -> hides(change, damage)));
         return Optional.of(result);
+    }
+
+    /** A log cleaner can run between the plan and the move. */
+    private void check(Prediction prediction, Console move) {
+        if (move.exitCode() != 0) {
+            List<String> obstacles = new ArrayList<>(causes(move));
+            obstacles.removeAll(compactedBeyondTheFailover(Operator.json(move)));
+            prediction.checkTopics(obstacles);
+        }
     }
 
     /** A change during the command may follow its comparison. But it confirms the standby's partitions after it has opened them. */

@@ -27,14 +27,12 @@ record Moves(Flow flow, Faults faults) {
 
     /** Returns whether it succeeded. */
     boolean promote() {
-        int exitCode =
-                flow.operator().run("promote", "--yes", "--timeout", "20s").exitCode();
+        int exitCode = attempt("promote", "--yes", "--timeout", "20s").exitCode();
         flow.writers().finish();
         // A promote that never succeeds would make no false claim either.
         if (exitCode != 0 && exitCode != PARTIAL_SUCCESS && !hasConflicts()) {
             flow.checker().awaitRecovery();
-            exitCode =
-                    flow.operator().run("promote", "--yes", "--timeout", "2m").exitCode();
+            exitCode = predicted("promote", "--yes", "--timeout", "2m").exitCode();
             if (exitCode != 0) {
                 flow.violation("promote exits with " + exitCode + " although the source is idle and nothing is broken");
             }
@@ -75,7 +73,7 @@ record Moves(Flow flow, Faults faults) {
     }
 
     private int runFailover(String command) {
-        Console result = flow.operator().run(command, "--yes", "--timeout", "3m", "-o", "json");
+        Console result = predicted(command, "--yes", "--timeout", "3m", "-o", "json");
         if (result.exitCode() == 0) {
             flow.limited()
                     .ifPresent(topic -> topic.checkBound(Operator.json(result), command.endsWith("--consistent")));
@@ -105,11 +103,16 @@ record Moves(Flow flow, Faults faults) {
             flow.writers().burst(new TopicPartition(topic, 0), 3);
         }
         Map<Position, String> before = uncompacted(active);
-        Console plan = flow.operator().run("plan failback", paired("-o", "json"));
-        String loss =
-                Operator.json(plan).path("details").path("records to truncate").asText("0");
-        int exitCode = flow.operator()
-                .run("failback", paired("--yes", "--active", active.name(), "--confirm-loss", loss, "--timeout", "2m"))
+        Prediction prediction = Prediction.before(flow.operator(), "failback", paired("--active", active.name()));
+        String loss = Operator.json(prediction.plan())
+                .path("details")
+                .path("records to truncate")
+                .asText("0");
+        int exitCode = prediction
+                .check(flow.operator()
+                        .run(
+                                "failback",
+                                paired("--yes", "--active", active.name(), "--confirm-loss", loss, "--timeout", "2m")))
                 .exitCode();
         Map<Position, String> compactable = active.records(IsolationLevel.READ_UNCOMMITTED);
         if (!uncompacted(active).equals(before)
@@ -137,9 +140,8 @@ record Moves(Flow flow, Faults faults) {
             }
             return;
         }
-        int exitCode = flow.operator()
-                .run("switchover", paired("--yes", "--timeout", "20s"))
-                .exitCode();
+        int exitCode =
+                attempt("switchover", paired("--yes", "--timeout", "20s")).exitCode();
         if (exitCode == REJECTED || exitCode == REOPENED) {
             // These writes fail unless the source is open.
             flow.writers().finish();
@@ -159,8 +161,10 @@ record Moves(Flow flow, Faults faults) {
             return;
         }
         flow.writers().endTransaction(true);
+        Prediction prediction = Prediction.before(flow.operator(), "switchover", paired());
         Optional<Console> survived = flow.operator().runUntil(progress, "switchover", paired("--yes"));
         if (survived.isPresent()) {
+            prediction.check(survived.get());
             throw new AssertionError("The switchover has ended before it printed '" + progress + "'");
         }
         flow.checker().oneSideIsWritable();
@@ -168,9 +172,8 @@ record Moves(Flow flow, Faults faults) {
     }
 
     private int repeatSwitchover() {
-        int exitCode = flow.operator()
-                .run("switchover", paired("--yes", "--timeout", "2m"))
-                .exitCode();
+        int exitCode =
+                predicted("switchover", paired("--yes", "--timeout", "2m")).exitCode();
         if (exitCode != 0) {
             flow.violation("switchover exits with " + exitCode + " although nothing is broken");
         }
@@ -195,6 +198,18 @@ record Moves(Flow flow, Faults faults) {
         flow.reverse();
         flow.checker().formerSourceFollows();
         Conservation.check(flow);
+    }
+
+    private Console predicted(String command, String... options) {
+        return Prediction.before(flow.operator(), command, options)
+                .check(flow.operator().run(command, options));
+    }
+
+    /** A first attempt can fail by its short timeout or by later writes. Only a conflict is known to precede its plan. */
+    private Console attempt(String command, String... options) {
+        Prediction prediction = Prediction.before(flow.operator(), command, options);
+        Console result = flow.operator().run(command, options);
+        return hasConflicts() ? prediction.check(result) : result;
     }
 
     private boolean hasConflicts() {

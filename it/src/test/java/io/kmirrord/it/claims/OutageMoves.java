@@ -76,7 +76,7 @@ final class OutageMoves {
 
     private void failover(List<String> options) {
         Map<TopicPartition, ReplicaLog> before = flow.standby().leaderLogs();
-        Console result = run(flow.standby(), "failover", options);
+        Console result = predicted("failover", options);
         if (result.exitCode() != 0) {
             fail("failover", result);
             result = repeat(() -> run(flow.standby(), "failover", options));
@@ -113,7 +113,7 @@ final class OutageMoves {
     private void truncate(String name, Console plan, Set<ReplicaLog.Type> types, Supplier<Console> command) {
         Counts counts = requireNonNull(stop);
         Map<TopicPartition, List<Item>> tails = counts.tails(types);
-        Console result = command.get();
+        Console result = new Prediction(name, plan, flow::violation).check(command.get());
         if (isRejected(result)) {
             if (counts.removed(tails) > 0) {
                 flow.violation(name + " was rejected, but has truncated records");
@@ -173,7 +173,7 @@ final class OutageMoves {
 
     private void switchover() {
         Supplier<Console> command = () -> run(flow.standby(), "switchover", paired(flow.active(), flow.standby()));
-        Console result = command.get();
+        Console result = predicted("switchover", paired(flow.active(), flow.standby()));
         if (result.exitCode() != 0) {
             if (isRejected(result) && !result.err().contains(Moves.COMMITTED)) {
                 // The source must still be writable.
@@ -248,6 +248,11 @@ final class OutageMoves {
 
     private static boolean isRejected(Console result) {
         return result.exitCode() == REJECTED || result.exitCode() == NOT_MOVED;
+    }
+
+    private Console predicted(String command, List<String> options) {
+        return Prediction.before(flow.on(flow.standby()), command, words(options))
+                .check(run(flow.standby(), command, options));
     }
 
     private Console run(Brokers cluster, String command, List<String> options) {
