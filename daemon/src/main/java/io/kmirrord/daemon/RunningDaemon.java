@@ -142,6 +142,7 @@ final class RunningDaemon implements AutoCloseable {
                         config.destination().client(),
                         coordination.configs(),
                         config.fetch().partitionMaxBytes()),
+                config.destination().dataDir(),
                 metrics::verified,
                 System::currentTimeMillis));
         verifier.start();

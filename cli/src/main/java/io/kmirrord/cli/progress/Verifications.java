@@ -10,15 +10,19 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.verify.VerifyPass;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statemachine.view.Suspicion;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,11 +30,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param recorded by partition
  * @param requests that stand
+ * @param scheduled whether the mirror has a {@code verify.interval}
+ * @param suspects the partitions that the daemons verify without a request
  */
 public record Verifications(
         MirrorSnapshot facts,
         Map<PartitionId, RecordValue.Verification> recorded,
-        List<DaemonRequest.VerifyRequest> requests) {
+        List<DaemonRequest.VerifyRequest> requests,
+        boolean scheduled,
+        Set<PartitionId> suspects) {
     /**
      * Reads them off the view.
      *
@@ -43,7 +51,14 @@ public record Verifications(
                 view.openRequests(mirror, nowMs).values().stream()
                         .filter(DaemonRequest.VerifyRequest.class::isInstance)
                         .map(DaemonRequest.VerifyRequest.class::cast)
-                        .toList());
+                        .toList(),
+                view.mirror(mirror)
+                        .flatMap(definition -> MirrorSettings.usable(definition.config()))
+                        .filter(settings -> settings.verify().intervalMs() > 0)
+                        .isPresent(),
+                view.partitions().stream()
+                        .filter(id -> id.mirror().equals(mirror) && Suspicion.isVerifiedAutomatically(view, id))
+                        .collect(Collectors.toUnmodifiableSet()));
     }
 
     /** Returns when the newest standing request for a topic was made, 0 if there is none. */
@@ -83,17 +98,30 @@ public record Verifications(
             for (var partition = 0; partition < count; partition++) {
                 var state = states.get(partition);
                 var pass = pass(topic, partition, state, sinceMs.applyAsLong(topic.topic()));
+                boolean ended = pass != null && pass.endedMs() > 0;
+                boolean idle = !ended && !isWanted(topic, partition, pass, sinceMs.applyAsLong(topic.topic()));
+                String blocker = ended ? "" : Reason.ofPartition(topic, partition, state, found, heartbeats);
                 partitions.add(new VerifiedPartition(
                         topic.topic(),
                         partition,
                         pass,
-                        pass != null && pass.endedMs() > 0
-                                ? ""
-                                : Reason.ofPartition(topic, partition, state, found, heartbeats),
-                        state != null && state.state() == StateName.FAILED));
+                        idle && blocker.isEmpty()
+                                ? "no verification is running; start one with `mirrorctl verify " + facts.mirror() + "`"
+                                : blocker,
+                        idle || (state != null && state.state() == StateName.FAILED)));
             }
         }
         return partitions;
+    }
+
+    /** Returns whether a daemon will start or continue a pass. One that was cancelled or has expired remains recorded as running. */
+    private boolean isWanted(StateView.DesiredTopic topic, int partition, @Nullable VerifyPass pass, long sinceMs) {
+        boolean requested =
+                pass == null ? sinceMs > 0 : pass.sinceMs() <= Math.max(sinceMs, requestedMs(topic.topic()));
+        return requested
+                || scheduled
+                || (topic.topicId() != null
+                        && suspects.contains(new PartitionId(facts.mirror(), topic.topicId(), partition)));
     }
 
     /** The last one that ended, unless the one under way has found more already. */

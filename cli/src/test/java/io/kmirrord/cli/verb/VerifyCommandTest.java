@@ -162,7 +162,33 @@ final class VerifyCommandTest {
                 new RecordKey.Request("west", "odd"),
                 new DaemonRequest.VerifyRequest(List.of("("), RATE, FakeCluster.NOW_MS, FakeCluster.NOW_MS + DAY)));
         var run = cluster.run("verify", "west", "--status");
-        assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.TIMEOUT);
+        assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.PARTIAL);
         assertThat(run.out()).contains("orders");
+    }
+
+    @Test
+    void aVerificationThatWasNeverRequestedOrWasCancelledIsNotInProgress() {
+        assertNothingRuns();
+        cluster.run("verify", "west", "--no-wait");
+        VerifyPass running = compared(FakeCluster.NOW_MS);
+        cluster.state.seed(new StateRecord(
+                ended("orders", 0, running).key(),
+                new RecordValue.Verification("orders", null, running, 0, FakeCluster.NOW_MS)));
+        assertThat(cluster.run("verify", "west", "--status").out())
+                .contains("in progress")
+                .doesNotContain("no verification");
+        cluster.run("verify", "west", "--stop");
+        assertNothingRuns();
+        cluster.run("config", "west", "--set", "verify.interval=7d");
+        assertThat(cluster.run("verify", "west", "--status").exitCode()).isEqualTo(ExitCode.TIMEOUT);
+    }
+
+    private void assertNothingRuns() {
+        assertThat(cluster.run("verify", "west", "--status")).satisfies(run -> {
+            assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
+            assertThat(run.out())
+                    .containsIgnoringWhitespaces("no verification is running")
+                    .doesNotContain("in progress", "--stop");
+        });
     }
 }

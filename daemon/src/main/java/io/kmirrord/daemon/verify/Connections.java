@@ -134,6 +134,11 @@ final class Connections implements AutoCloseable {
         return compaction.isPossible(topic);
     }
 
+    /** Returns whether the source is known to compact a topic. */
+    boolean compactsOnSource(String topic) throws InterruptedException {
+        return compaction.isCertain(topic);
+    }
+
     /** Returns whether a topic has tiered storage on either side. */
     boolean isTiered(String topic) throws InterruptedException {
         return configs(configsHere, topic).isTrue(ConfigSettings.REMOTE_STORAGE)

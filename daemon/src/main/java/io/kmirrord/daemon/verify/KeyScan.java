@@ -4,13 +4,19 @@ package io.kmirrord.daemon.verify;
 import io.kmirrord.protocol.BatchHeader;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.WireException;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.utils.internals.CloseableIterator;
 
-/** Reads one log into a {@link KeyTable}. For one thread, which it blocks. A read that fails throws {@link WireException}. */
+/** Reads one log as {@link KeyEntry} values. For one thread, which it blocks. A read that fails throws {@link WireException}. */
 final class KeyScan {
     private static final int TRANSACTIONAL = 0x10;
 
@@ -19,23 +25,48 @@ final class KeyScan {
     private final boolean onSource;
     private final ReplicaReader reader;
     private final PartitionRun.Host host;
-    private long position;
+    private final MessageDigest sha256;
+    private final Progress progress;
     private long end;
-    private long logStart;
-    private long removedBelow;
+
+    /** The part of a scan that outlasts its connection. */
+    static final class Progress {
+        /** The buckets that each open transaction has written to, by producer id. */
+        private final Map<Long, BitSet> open = new HashMap<>();
+
+        private long position;
+        private long logStart;
+        private long removedBelow;
+
+        Progress(long from) {
+            position = from;
+        }
+    }
 
     /**
      * @param log its index in the table
      * @param name for messages
      */
-    KeyScan(int log, String name, boolean onSource, ReplicaReader reader, long from, long end, PartitionRun.Host host) {
+    KeyScan(
+            int log,
+            String name,
+            boolean onSource,
+            ReplicaReader reader,
+            Progress progress,
+            long end,
+            PartitionRun.Host host) {
         this.log = log;
         this.name = name;
         this.onSource = onSource;
         this.reader = reader;
-        this.position = from;
+        this.progress = progress;
         this.end = end;
         this.host = host;
+        try {
+            sha256 = MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JRE has SHA-256", e);
+        }
     }
 
     boolean isOnSource() {
@@ -43,43 +74,55 @@ final class KeyScan {
     }
 
     long position() {
-        return position;
+        return progress.position;
     }
 
     boolean hasMore() {
-        return position < end;
+        return progress.position < end;
     }
 
     /** Returns the highest log start offset that the broker has reported. */
     long logStart() {
-        return logStart;
+        return progress.logStart;
     }
 
     /** Returns the offset from which the scan has missed no record. */
     long removedBelow() {
-        return removedBelow;
+        return progress.removedBelow;
     }
 
     /** Moves the end of the scan to the current high watermark. */
     void extend() throws InterruptedException {
-        end = Math.max(end, read(end, 1).highWatermark());
+        end = Math.max(end, read(Math.max(end, progress.position), 1).highWatermark());
     }
 
-    /** Adds the records of one fetch to the table, and returns the bytes read. */
-    long advance(KeyTable table, int maxBytes) throws InterruptedException {
-        LogPart part = readRetained(position, maxBytes);
-        if (position < logStart) {
-            skipTo(logStart);
+    /** Adds the records of one fetch to a sink, and returns the bytes read. */
+    long advance(KeyEntry.Sink sink, int maxBytes) throws InterruptedException {
+        LogPart part = readRetained(progress.position, maxBytes);
+        if (progress.position < progress.logStart) {
+            skipTo(progress.logStart);
             return 0;
         }
-        LogPart.Sound sound = sound(part, position, end);
+        take(sink, part, end);
+        return part.bytes().remaining();
+    }
+
+    /** Adds the records below {@code until} of a part that was fetched at {@code offset}, unless that would leave a gap in the scan. */
+    void offer(KeyEntry.Sink sink, LogPart part, long offset, long until) throws InterruptedException {
+        progress.logStart = Math.max(progress.logStart, part.logStart());
+        if (offset <= progress.position && progress.position < Math.min(until, end)) {
+            take(sink, part, Math.min(until, end));
+        }
+    }
+
+    private void take(KeyEntry.Sink sink, LogPart part, long until) throws InterruptedException {
+        LogPart.Sound sound = sound(part, progress.position, until);
         for (BatchHeader batch : sound.batches()) {
             skipTo(batch.baseOffset());
-            forEach(part, batch, record -> add(table, batch, record));
+            forEach(part, batch, record -> add(sink, batch, record));
             skipTo(batch.nextOffset());
         }
         skipTo(sound.end());
-        return part.bytes().remaining();
     }
 
     /** Returns whether the log has a record at an offset now. */
@@ -89,7 +132,7 @@ final class KeyScan {
             host.readFromSource(part.bytes().remaining());
         }
         boolean[] found = {false};
-        if (offset >= logStart) {
+        if (offset >= progress.logStart) {
             for (BatchHeader batch : sound(part, offset, offset + 1).batches()) {
                 forEach(part, batch, record -> found[0] |= record.offset() == offset);
             }
@@ -97,30 +140,48 @@ final class KeyScan {
         return found[0];
     }
 
-    private void add(KeyTable table, BatchHeader batch, Record record) {
-        if (record.offset() < position) {
+    private void add(KeyEntry.Sink sink, BatchHeader batch, Record record) {
+        if (record.offset() < progress.position) {
             return;
         }
         skipTo(record.offset());
-        position++;
-        if (!record.hasKey()) {
-            return;
+        if (record.hasKey() && batch.isControl()) {
+            addMarker(sink, batch.producerId(), record);
+        } else if (record.hasKey()) {
+            addKey(sink, (batch.attributes() & TRANSACTIONAL) == 0 ? KeyTable.NONE : batch.producerId(), record);
         }
-        if (batch.isControl()) {
-            ControlRecordType type = ControlRecordType.parse(record.key());
-            if (type == ControlRecordType.COMMIT || type == ControlRecordType.ABORT) {
-                table.endTransaction(log, batch.producerId(), type == ControlRecordType.COMMIT);
-            }
-        } else {
-            long producerId = (batch.attributes() & TRANSACTIONAL) == 0 ? KeyTable.NONE : batch.producerId();
-            table.add(log, record.key(), record.offset(), !record.hasValue(), producerId);
+        progress.position++;
+    }
+
+    private void addKey(KeyEntry.Sink sink, long producerId, Record record) {
+        sha256.update(record.key());
+        ByteBuffer digest = ByteBuffer.wrap(sha256.digest());
+        KeyEntry entry = new KeyEntry(
+                record.hasValue() ? KeyEntry.Kind.VALUE : KeyEntry.Kind.TOMBSTONE,
+                digest.getLong(),
+                digest.getLong(),
+                record.offset(),
+                producerId);
+        if (producerId != KeyTable.NONE) {
+            progress.open.computeIfAbsent(producerId, started -> new BitSet()).set(entry.bucket());
+        }
+        sink.add(log, entry);
+    }
+
+    private void addMarker(KeyEntry.Sink sink, long producerId, Record record) {
+        ControlRecordType type = ControlRecordType.parse(record.key());
+        boolean committed = type == ControlRecordType.COMMIT;
+        BitSet buckets = committed || type == ControlRecordType.ABORT ? progress.open.remove(producerId) : null;
+        if (buckets != null) {
+            buckets.stream()
+                    .forEach(bucket -> sink.add(log, KeyEntry.marker(committed, bucket, record.offset(), producerId)));
         }
     }
 
     private void skipTo(long offset) {
-        if (offset > position) {
-            position = offset;
-            removedBelow = offset;
+        if (offset > progress.position) {
+            progress.position = offset;
+            progress.removedBelow = offset;
         }
     }
 
@@ -155,7 +216,7 @@ final class KeyScan {
         } catch (WireException e) {
             if (e.category() == ErrorCategory.POSITION) {
                 LogPart atEnd = read(end, 1);
-                if (offset < logStart) {
+                if (offset < progress.logStart) {
                     return atEnd;
                 }
             }
@@ -165,7 +226,7 @@ final class KeyScan {
 
     private LogPart read(long offset, int maxBytes) throws InterruptedException {
         LogPart part = Connections.await(reader.read(offset, maxBytes));
-        logStart = Math.max(logStart, part.logStart());
+        progress.logStart = Math.max(progress.logStart, part.logStart());
         return part;
     }
 }

@@ -2,9 +2,6 @@
 package io.kmirrord.daemon.verify;
 
 import io.kmirrord.statemachine.verify.VerifyPass;
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -15,7 +12,7 @@ import java.util.stream.IntStream;
  * The latest committed record of each key in several logs, of which log 0 is the source's. It covers a range of key hashes, and
  * shortens that range whenever it is full. For one thread.
  */
-final class KeyTable {
+final class KeyTable implements KeyEntry.Sink {
     static final int SOURCE = 0;
     static final long NONE = -1;
 
@@ -29,7 +26,7 @@ final class KeyTable {
         }
     }
 
-    private record Transaction(int log, long producerId) {}
+    private record Transaction(int log, long producerId, int bucket) {}
 
     /** The latest records of one key. */
     static final class Row {
@@ -56,30 +53,26 @@ final class KeyTable {
         }
     }
 
-    private final MessageDigest sha256;
     private final Map<Digest, Row> rows = new HashMap<>();
     private final Map<Transaction, Map<Digest, Long>> open = new HashMap<>();
     private final int logs;
     private final int capacity;
     private final int from;
-    private int to = VerifyPass.ALL_KEYS;
+    private int to;
     private int uncommitted;
-    private int replaced;
+    private long replacedBelow;
     private boolean sealed;
 
     /**
      * @param capacity in entries, including those of open transactions
      * @param from the first key hash
+     * @param to the end of the key hashes, exclusive
      */
-    KeyTable(int logs, int capacity, int from) {
+    KeyTable(int logs, int capacity, int from, int to) {
         this.logs = logs;
         this.capacity = capacity;
         this.from = from;
-        try {
-            sha256 = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JRE has SHA-256", e);
-        }
+        this.to = to;
     }
 
     /** Returns the number of entries that fit into a fifth of the heap. */
@@ -88,14 +81,18 @@ final class KeyTable {
         return (int) Math.min(entries, Integer.MAX_VALUE);
     }
 
+    int from() {
+        return from;
+    }
+
     /** Returns the end of the covered key hashes, exclusive. */
     int to() {
         return to;
     }
 
-    /** Returns the number of differing keys that later records have replaced. */
-    int replaced() {
-        return replaced;
+    /** Returns the offset that a replica must reach to have replaced its values of the differing keys that were written again. */
+    long replacedBelow() {
+        return replacedBelow;
     }
 
     int size() {
@@ -106,20 +103,21 @@ final class KeyTable {
         return rows.values();
     }
 
-    /** @param producerId of the record's transaction, or {@link #NONE} */
-    void add(int log, ByteBuffer key, long offset, boolean tombstone, long producerId) {
-        sha256.update(key);
-        ByteBuffer bytes = ByteBuffer.wrap(sha256.digest());
-        Digest digest = new Digest(bytes.getLong(), bytes.getLong());
+    @Override
+    public void add(int log, KeyEntry entry) {
+        Transaction transaction = new Transaction(log, entry.producerId(), entry.bucket());
+        if (entry.kind() == KeyEntry.Kind.COMMIT || entry.kind() == KeyEntry.Kind.ABORT) {
+            endTransaction(transaction, entry);
+            return;
+        }
+        Digest digest = new Digest(entry.high(), entry.low());
         if (digest.hash() < from || digest.hash() >= to || (sealed && !rows.containsKey(digest))) {
             return;
         }
-        long record = 2 * offset + (tombstone ? 1 : 0);
-        if (producerId == NONE) {
-            commit(log, digest, record);
-        } else if (open.computeIfAbsent(new Transaction(log, producerId), started -> new HashMap<>())
-                        .put(digest, record)
-                == null) {
+        long record = 2 * entry.offset() + (entry.kind() == KeyEntry.Kind.TOMBSTONE ? 1 : 0);
+        if (entry.producerId() == NONE) {
+            commit(log, digest, record, entry.offset());
+        } else if (open.computeIfAbsent(transaction, started -> new HashMap<>()).put(digest, record) == null) {
             uncommitted++;
         }
         while (size() > capacity && to - from > 1) {
@@ -127,12 +125,12 @@ final class KeyTable {
         }
     }
 
-    void endTransaction(int log, long producerId, boolean committed) {
-        Map<Digest, Long> records = open.remove(new Transaction(log, producerId));
+    private void endTransaction(Transaction transaction, KeyEntry marker) {
+        Map<Digest, Long> records = open.remove(transaction);
         if (records != null) {
             uncommitted -= records.size();
-            if (committed) {
-                records.forEach((digest, record) -> commit(log, digest, record));
+            if (marker.kind() == KeyEntry.Kind.COMMIT) {
+                records.forEach((digest, record) -> commit(transaction.log(), digest, record, marker.offset()));
             }
         }
     }
@@ -150,12 +148,12 @@ final class KeyTable {
                         && one.getValue().keySet().stream().anyMatch(rows::containsKey));
     }
 
-    private void commit(int log, Digest digest, long record) {
+    private void commit(int log, Digest digest, long record, long committedAt) {
         if (sealed) {
             Row row = rows.get(digest);
             if (row != null && Arrays.stream(row.latest).allMatch(earlier -> earlier < record)) {
                 rows.remove(digest);
-                replaced++;
+                replacedBelow = Math.max(replacedBelow, committedAt + 1);
             }
         } else {
             Row row = rows.computeIfAbsent(digest, first -> new Row(logs));

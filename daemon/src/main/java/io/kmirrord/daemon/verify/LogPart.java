@@ -109,6 +109,17 @@ record LogPart(ByteBuffer bytes, long logStart, long highWatermark, String damag
                 : "damaged: the batch header declares offsets " + header.baseOffset() + " to " + header.lastOffset();
     }
 
+    /** Returns the batches from an offset on; null if there are none, or if any is damaged. */
+    @Nullable
+    LogPart remainder(long offset) {
+        Sound rest = sound(offset, Long.MAX_VALUE);
+        if (rest.batches().isEmpty() || !rest.damage().isEmpty()) {
+            return null;
+        }
+        int at = rest.batches().get(0).position();
+        return new LogPart(bytes.slice(bytes.position() + at, bytes.remaining() - at), logStart, highWatermark, "");
+    }
+
     /** Returns the bytes of one of its batches. */
     ByteBuffer batch(BatchHeader header) {
         return bytes.slice(bytes.position() + header.position(), header.sizeInBytes());

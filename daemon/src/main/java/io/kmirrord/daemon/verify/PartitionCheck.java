@@ -32,6 +32,7 @@ final class PartitionCheck implements PartitionRun.Host {
     private final Connections connections;
     private final Results results;
     private final Rate rate;
+    private final KeySpills spills;
     private final VerifyPlan.Due due;
     private final long endNanos;
     private final MirrorPartition partition;
@@ -46,12 +47,14 @@ final class PartitionCheck implements PartitionRun.Host {
             Connections connections,
             Results results,
             Rate rate,
+            KeySpills spills,
             VerifyPlan.Due due,
             long endNanos) {
         this.parts = parts;
         this.connections = connections;
         this.results = results;
         this.rate = rate;
+        this.spills = spills;
         this.due = due;
         this.endNanos = endNanos;
         this.partition = due.partition();
@@ -63,6 +66,7 @@ final class PartitionCheck implements PartitionRun.Host {
         try {
             VerifyPass pass = compare();
             if (pass != null) {
+                spills.discard(partition.id());
                 results.put(due.record(due.ended(pass, absent, nowMs()), nowMs()));
                 report(pass);
             }
@@ -79,6 +83,7 @@ final class PartitionCheck implements PartitionRun.Host {
             if (mayPass) {
                 results.hindered(due, newest, why, nowMs());
             } else {
+                spills.discard(partition.id());
                 results.put(due.record(due.ended(newest.hindered(why), absent, nowMs()), nowMs()));
             }
             return false;
@@ -99,10 +104,17 @@ final class PartitionCheck implements PartitionRun.Host {
         outOfSync(there).forEach(broker -> absent.add(CopyDifference.sourceNode(broker)));
         Map<Integer, ReplicaReader> replicas = sourceFollowers(there);
         here.metadata().isr().forEach(node -> replicas.put(node, connections.replica(node, here)));
+        KeySpills.Subject subject = new KeySpills.Subject(
+                newest.generation(),
+                newest.sinceMs(),
+                due.leaderEpoch(),
+                there.metadata().leaderId(),
+                replicas.keySet());
         VerifyPass pass = new PartitionRun(
                         connections.source(there.metadata().leaderId(), there),
                         replicas,
                         parts.connector().maxBytes(),
+                        spills.of(partition.id(), subject),
                         this)
                 .run(newest.hindered(""), Math.min(there.highWatermark(), here.highWatermark()));
         return pass == null || lagging.isEmpty() || !pass.problem().isEmpty()
@@ -185,6 +197,11 @@ final class PartitionCheck implements PartitionRun.Host {
     }
 
     @Override
+    public boolean expectsKeys() throws InterruptedException {
+        return connections.compactsOnSource(partition.topic());
+    }
+
+    @Override
     public boolean isTiered() throws InterruptedException {
         return connections.isTiered(partition.topic());
     }
@@ -206,7 +223,7 @@ final class PartitionCheck implements PartitionRun.Host {
 
     @Override
     public boolean isTurnOver() {
-        return System.nanoTime() - endNanos >= 0;
+        return System.nanoTime() - endNanos >= 0 && spills.hasRoom();
     }
 
     /** Records the progress, and reads whether this daemon is still to run the pass. */

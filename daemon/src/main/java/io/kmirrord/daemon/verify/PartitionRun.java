@@ -6,8 +6,10 @@ import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.verify.CopyDifference;
 import io.kmirrord.statemachine.verify.VerifyPass;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares all replicas of one partition with the source, from a pass's last position to its end. Reads the source once for all of
- * them, and again for a {@link KeyComparison} if compaction has left different records. For one thread, which it blocks.
+ * them, and for the {@link KeyComparison} that follows if compaction has left different records. For one thread, which it blocks.
  */
 final class PartitionRun {
     /** Between two readings of what differs: a cleaner, retention or an election may pass by. */
@@ -36,6 +38,9 @@ final class PartitionRun {
         /** Returns whether compaction excuses a record that only one side has. */
         boolean isCompacted() throws InterruptedException;
 
+        /** Returns whether the source is known to compact the topic, so that its keys will probably be compared. */
+        boolean expectsKeys() throws InterruptedException;
+
         /** Returns whether source or copy has tiered storage. */
         boolean isTiered() throws InterruptedException;
 
@@ -54,18 +59,18 @@ final class PartitionRun {
         boolean isTurnOver();
     }
 
-    /** Answers for one offset. */
-    private record Parts(LogPart source, Map<Integer, LogPart> copies) {
-        long sourceBytes() {
-            return source.bytes().remaining()
-                    + copies.entrySet().stream()
-                            .filter(copy -> CopyDifference.isOnSource(copy.getKey()))
-                            .mapToLong(copy -> copy.getValue().bytes().remaining())
-                            .sum();
+    /**
+     * Answers for one offset.
+     *
+     * @param sourceBytes fetched from the source's brokers for them
+     */
+    private record Parts(LogPart source, Map<Integer, LogPart> copies, long sourceBytes) {
+        List<LogPart> all() {
+            return Stream.concat(Stream.of(source), copies.values().stream()).toList();
         }
 
         boolean lacksRecords(long offset) {
-            return Stream.concat(Stream.of(source), copies.values().stream())
+            return all().stream()
                     .anyMatch(part ->
                             !part.bytes().hasRemaining() && part.damage().isEmpty() && offset < part.highWatermark());
         }
@@ -82,22 +87,29 @@ final class PartitionRun {
         }
     }
 
-    private record Step(long next, long bytes, long excused, List<CopyDifference> differences) {}
+    private record Step(long next, Parts parts, long excused, List<CopyDifference> differences) {}
 
     private final ReplicaReader source;
     private final Map<Integer, ReplicaReader> replicas;
     private final int maxBytes;
     private final Host host;
+    private final KeyComparison keys;
+    /** By index in {@link Parts#all}. A fetch from a cleaned log spans more offsets than one from the others, and lasts several steps. */
+    private final Map<Integer, LogPart> unused = new HashMap<>();
+
+    private long commonStart;
 
     /**
      * @param replicas by {@link CopyDifference#node}
      * @param maxBytes of one reading
+     * @param spill with the keys that earlier runs of the pass have read from the same replicas
      */
-    PartitionRun(ReplicaReader source, Map<Integer, ReplicaReader> replicas, int maxBytes, Host host) {
+    PartitionRun(ReplicaReader source, Map<Integer, ReplicaReader> replicas, int maxBytes, KeySpill spill, Host host) {
         this.source = source;
         this.replicas = new TreeMap<>(replicas);
         this.maxBytes = maxBytes;
         this.host = host;
+        this.keys = new KeyComparison(source, replicas, maxBytes, KeyTable.capacity(replicas.size() + 1), spill, host);
     }
 
     /**
@@ -120,16 +132,36 @@ final class PartitionRun {
                 throw new WireException(
                         ErrorCategory.RETRY, "a replica does not have offset " + pass.to() + " yet", null);
             }
-            pass = pass.advanced(step.next(), step.bytes(), step.excused(), step.differences());
+            if (pass.differing() == 0 && step.differences().isEmpty()) {
+                keep(pass, step);
+            }
+            pass = pass.advanced(step.next(), step.parts().sourceBytes(), step.excused(), step.differences());
             if (pass.differing() >= MOST_DIFFERENCES) {
                 return pass.hindered(MOST_DIFFERENCES + " differences; not compared from offset " + pass.to());
             }
-            host.readFromSource(step.bytes());
+            host.readFromSource(step.parts().sourceBytes());
         }
         // Logs with the same records have the same keys, and those of damaged logs cannot be read.
-        return pass.lacksKeys() && (pass.differing() == 0 || pass.keysTo() > 0)
-                ? new KeyComparison(source, replicas, maxBytes, KeyTable.capacity(replicas.size() + 1), host).run(pass)
-                : pass;
+        if (!pass.lacksKeys() || (pass.differing() > 0 && pass.keysTo() == 0)) {
+            return pass;
+        }
+        return commonStart > pass.end()
+                ? pass.hindered("retention removed the records before their keys were compared; verify again")
+                : keys.run(pass);
+    }
+
+    /** Keeps what would otherwise be fetched again: the keys of a step, and the batches beyond it. */
+    private void keep(VerifyPass pass, Step step) throws InterruptedException {
+        List<LogPart> parts = step.parts().all();
+        if (pass.excused() + step.excused() > 0 || host.expectsKeys()) {
+            keys.collect(pass, parts, step.next());
+        }
+        for (int log = 0; log < parts.size(); log++) {
+            LogPart rest = parts.get(log).remainder(step.next());
+            if (rest != null) {
+                unused.put(log, rest);
+            }
+        }
     }
 
     /** From where the last of all logs begins to the end, which every replica must have reached. */
@@ -151,6 +183,7 @@ final class PartitionRun {
                 destinationStart = Math.max(destinationStart, copy.getValue().logStart());
             }
         }
+        commonStart = start;
         return pass.within(Math.min(start, end), pass.end() < 0 ? end : Math.min(pass.end(), end))
                 .withSourceOnly(Math.max(
                         0, Math.min(destinationStart, end) - parts.source().logStart()));
@@ -192,7 +225,7 @@ final class PartitionRun {
                 differences.addAll(some.differences());
             }
         }
-        return new Step(next, parts.sourceBytes(), excused, differences);
+        return new Step(next, parts, excused, differences);
     }
 
     /** A read from tiered storage that times out or is throttled returns no records and no error, which proves nothing. */
@@ -213,16 +246,29 @@ final class PartitionRun {
         return parts;
     }
 
-    /** Asks all brokers at the same time, and waits for all answers. */
+    /** Fetches concurrently from all logs that have no unused batches. Those are used once, so a repeated read fetches from all. */
     private Parts read(long offset, int bytes) throws InterruptedException {
-        CompletableFuture<LogPart> there = source.read(offset, bytes);
-        Map<Integer, CompletableFuture<LogPart>> here = new TreeMap<>();
-        replicas.forEach((node, replica) -> here.put(node, replica.read(offset, bytes)));
-        List<CompletableFuture<LogPart>> requested = new ArrayList<>(here.values());
-        requested.add(there);
+        List<CompletableFuture<LogPart>> requested = new ArrayList<>();
+        for (ReplicaReader reader :
+                Stream.concat(Stream.of(source), replicas.values().stream()).toList()) {
+            LogPart rest = unused.get(requested.size());
+            requested.add(rest == null ? reader.read(offset, bytes) : CompletableFuture.completedFuture(rest));
+        }
+        Set<Integer> reused = Set.copyOf(unused.keySet());
+        unused.clear();
         Connections.await(CompletableFuture.allOf(requested.toArray(CompletableFuture[]::new)));
+        LogPart ofSource = requested.get(KeyTable.SOURCE).join();
+        long sourceBytes =
+                reused.contains(KeyTable.SOURCE) ? 0 : ofSource.bytes().remaining();
         Map<Integer, LogPart> copies = new TreeMap<>();
-        here.forEach((node, copy) -> copies.put(node, copy.join()));
-        return new Parts(there.join(), copies);
+        for (int node : replicas.keySet()) {
+            int log = copies.size() + 1;
+            LogPart part = requested.get(log).join();
+            copies.put(node, part);
+            if (CopyDifference.isOnSource(node) && !reused.contains(log)) {
+                sourceBytes += part.bytes().remaining();
+            }
+        }
+        return new Parts(ofSource, copies, sourceBytes);
     }
 }

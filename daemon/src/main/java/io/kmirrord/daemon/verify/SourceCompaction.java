@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a source topic's configs once for all partitions of a round. For one thread, which the calls block. */
 final class SourceCompaction {
@@ -20,9 +21,19 @@ final class SourceCompaction {
 
     /** Returns whether the source compacts a topic. If its configs cannot be read, it may. */
     boolean isPossible(String topic) throws InterruptedException {
-        ConfigAnswer before = known.get(topic);
-        TopicConfigs configs = (before == null ? read(topic) : before).configs();
+        TopicConfigs configs = configs(topic);
         return configs == null || configs.isCompacted();
+    }
+
+    /** Returns whether a topic's configs can be read, and say that the source compacts it. */
+    boolean isCertain(String topic) throws InterruptedException {
+        TopicConfigs configs = configs(topic);
+        return configs != null && configs.isCompacted();
+    }
+
+    private @Nullable TopicConfigs configs(String topic) throws InterruptedException {
+        ConfigAnswer before = known.get(topic);
+        return (before == null ? read(topic) : before).configs();
     }
 
     /** Returns the configs by which to judge a missing record. Compaction may just have been enabled, so its absence is read again. */

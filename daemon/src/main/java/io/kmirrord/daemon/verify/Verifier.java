@@ -4,6 +4,7 @@ package io.kmirrord.daemon.verify;
 import io.kmirrord.daemon.limits.Rate;
 import io.kmirrord.daemon.partition.ActorStatus;
 import io.kmirrord.daemon.partition.MirrorPartition;
+import io.kmirrord.daemon.salvage.FreeSpace;
 import io.kmirrord.daemon.source.profile.ProfileException;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -15,6 +16,7 @@ import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateWriter;
 import io.kmirrord.statetopic.kafka.Threads;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,7 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
      *
      * @param copied asks which partitions are copied here
      * @param connector to the clusters
+     * @param dataDir for temporary files
      * @param meter takes the bytes that were compared, by mirror
      * @param nowMs wall clock
      */
@@ -62,11 +65,13 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
             StateWriter writer,
             Supplier<CompletableFuture<List<ActorStatus>>> copied,
             ClusterConnector connector,
+            Path dataDir,
             ObjLongConsumer<String> meter,
             LongSupplier nowMs) {}
 
     private final Parts parts;
     private final Results results;
+    private final KeySpills spills;
     private final Rate rate = new Rate(System.nanoTime());
     private final Semaphore changes = new Semaphore(0);
     private final Thread thread = Threads.daemon("kmirrord-verify", this::run);
@@ -74,6 +79,8 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
     public Verifier(Parts parts) {
         this.parts = parts;
         this.results = new Results(parts.writer());
+        this.spills =
+                new KeySpills(new BucketFile.Disk(parts.dataDir(), FreeSpace.OF_FILE_STORE, BucketFile.BLOCK_BYTES));
     }
 
     /** Begins; to be called once. */
@@ -103,7 +110,7 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
     }
 
     private void run() {
-        try {
+        try (spills) {
             while (true) {
                 Duration pause = SOON;
                 try {
@@ -124,6 +131,7 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
     private Duration round() throws InterruptedException {
         long nowMs = parts.nowMs().getAsLong();
         if (!Connections.await(parts.topic().read(view -> VerifyPlan.isAnythingWanted(view, nowMs)))) {
+            spills.retain(Set.of());
             return IDLE;
         }
         List<ActorStatus> copied = Connections.await(parts.copied().get());
@@ -140,6 +148,10 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
                 .stream()
                 .collect(
                         Collectors.groupingBy(one -> one.partition().id().mirror(), TreeMap::new, Collectors.toList()));
+        spills.retain(due.values().stream()
+                .flatMap(List::stream)
+                .map(one -> one.partition().id())
+                .collect(Collectors.toSet()));
         long end = System.nanoTime() + ROUND.toNanos();
         for (Map.Entry<String, List<VerifyPlan.Due>> mirror : due.entrySet()) {
             compare(mirror.getKey(), mirror.getValue(), end);
@@ -158,7 +170,7 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
         }
         try (Connections connections = parts.connector().open(mirror, definition.get())) {
             for (VerifyPlan.Due one : due) {
-                boolean compared = new PartitionCheck(parts, connections, results, rate, one, endNanos).run();
+                boolean compared = new PartitionCheck(parts, connections, results, rate, spills, one, endNanos).run();
                 failures = compared ? 0 : failures + 1;
                 if (failures >= MOST_FAILURES || System.nanoTime() - endNanos > 0) {
                     return;

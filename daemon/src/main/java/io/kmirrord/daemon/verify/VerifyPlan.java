@@ -142,14 +142,7 @@ final class VerifyPlan {
 
     /** Returns whether a partition is verified without a request. */
     static boolean isSuspect(StateView view, PartitionId id) {
-        boolean followUp = VerifyFigures.recorded(view, id)
-                .map(RecordValue.Verification::last)
-                .filter(VerifyPass::followUp)
-                .isPresent();
-        return (followUp || Suspicion.of(view, id) == Suspicion.UNVERIFIED)
-                && view.partition(id)
-                        .filter(state -> state.state() == StateName.MIRRORING)
-                        .isPresent();
+        return Suspicion.isVerifiedAutomatically(view, id);
     }
 
     /** Returns which of the partitions are to be compared, those last that could not be compared before, or were compared lately. */

@@ -7,8 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.ControlRecordType;
@@ -27,6 +29,7 @@ final class CompactedLog implements ReplicaReader {
     private final NavigableMap<Long, String> records = new TreeMap<>();
     long start;
     long end;
+    long bytesRead;
     Runnable beforeRead = () -> {};
 
     CompactedLog append(String text) {
@@ -60,6 +63,12 @@ final class CompactedLog implements ReplicaReader {
         }
     }
 
+    long size() {
+        return records.keySet().stream()
+                .mapToLong(at -> batch(at).sizeInBytes())
+                .sum();
+    }
+
     private String at(long offset) {
         return records.getOrDefault(offset, "_");
     }
@@ -87,11 +96,12 @@ final class CompactedLog implements ReplicaReader {
         if (offset < start || offset > end) {
             return CompletableFuture.failedFuture(WireException.found(Errors.OFFSET_OUT_OF_RANGE, "out of range"));
         }
-        ByteBuffer bytes = Batches.part(records.tailMap(offset).keySet().stream()
+        ByteBuffer bytes = Batches.part(Stream.iterate(records.ceilingKey(offset), Objects::nonNull, records::higherKey)
                         .limit(maxBytes)
                         .map(at -> Utils.toArray(batch(at).buffer()))
                         .toArray(byte[][]::new))
                 .bytes();
+        bytesRead += bytes.remaining();
         return CompletableFuture.completedFuture(new LogPart(bytes, start, end, ""));
     }
 

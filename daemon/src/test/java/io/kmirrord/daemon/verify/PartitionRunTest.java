@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.verify.CopyDifference;
 import io.kmirrord.statemachine.verify.VerifyPass;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class PartitionRunTest implements PartitionRun.Host {
     private static final int BATCHES = 10;
@@ -57,13 +59,21 @@ final class PartitionRunTest implements PartitionRun.Host {
     private boolean tiered;
     private boolean copied = true;
     private int pauses;
+    private final Path dir;
+
+    PartitionRunTest(@TempDir Path dir) {
+        this.dir = dir;
+    }
 
     private VerifyPass run(VerifyPass begun) throws InterruptedException {
         return Objects.requireNonNull(runOnce(begun));
     }
 
     private @Nullable VerifyPass runOnce(VerifyPass begun) throws InterruptedException {
-        return new PartitionRun(source, Map.of(1, leader, 2, follower), 100, this).run(begun, 10L * BATCHES);
+        try (KeySpill spill =
+                new KeySpill(new BucketFile.Disk(dir, folder -> Long.MAX_VALUE, BucketFile.BLOCK_BYTES))) {
+            return new PartitionRun(source, Map.of(1, leader, 2, follower), 100, spill, this).run(begun, 10L * BATCHES);
+        }
     }
 
     @Override
@@ -78,6 +88,11 @@ final class PartitionRunTest implements PartitionRun.Host {
 
     @Override
     public boolean isCompacted() {
+        return compacted;
+    }
+
+    @Override
+    public boolean expectsKeys() {
         return compacted;
     }
 

@@ -4,6 +4,7 @@ package io.kmirrord.statemachine.view;
 import io.kmirrord.statemachine.Continuity;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.verify.VerifyPass;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -53,5 +54,18 @@ public enum Suspicion {
                 && pass.isComplete()
                 && pass.sinceMs() >= continuity.excusedMs()
                 && pass.end() >= continuity.excusedEnd();
+    }
+
+    /** Returns whether the daemons verify a partition without a request. */
+    public static boolean isVerifiedAutomatically(StateView view, PartitionId id) {
+        boolean followUp = view.get(new RecordKey.Verification(id.mirror(), id.topicId(), id.partition()))
+                .map(RecordValue.Verification.class::cast)
+                .map(RecordValue.Verification::last)
+                .filter(VerifyPass::followUp)
+                .isPresent();
+        return (followUp || of(view, id) == UNVERIFIED)
+                && view.partition(id)
+                        .filter(state -> state.state() == StateName.MIRRORING)
+                        .isPresent();
     }
 }
