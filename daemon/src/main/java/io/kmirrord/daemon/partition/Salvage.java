@@ -6,6 +6,7 @@ import io.kmirrord.daemon.salvage.SalvageDraft;
 import io.kmirrord.daemon.salvage.SalvageException;
 import io.kmirrord.daemon.salvage.SalvageStore;
 import io.kmirrord.daemon.salvage.SalvageSubject;
+import io.kmirrord.daemon.source.BridgeReads;
 import io.kmirrord.protocol.BatchHeader;
 import io.kmirrord.protocol.RecordBatches;
 import io.kmirrord.statemachine.Effect;
@@ -15,10 +16,16 @@ import io.kmirrord.statetopic.kafka.Threads;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -30,9 +37,24 @@ import org.jspecify.annotations.Nullable;
 final class Salvage {
     private static final int READ_BYTES = 2 << 20;
 
-    /** Bounds the heap and the open files of a failback that truncates thousands of partitions. */
+    /** Bounds the threads and the open files of a failback that truncates thousands of partitions. */
     private static final int AT_ONCE = 16;
 
+    /** A draft that no salvage has taken by then belongs to a truncation that was rejected or abandoned. */
+    private static final long DRAFT_MINUTES = 10;
+
+    private static final long MEASUREMENT_HOURS = 24;
+
+    /**
+     * Held from a read until its batches are written. A batch comes whole whatever its size, so only one read at a time bounds the
+     * heap, and keeps the bridge's unread responses below the size at which it rejects the requests of all partitions.
+     */
+    private final Lock reading = new ReentrantLock(true);
+
+    /** Until they are salvaged. A retry after a failed check finds its totals here. */
+    private final Map<MirrorPartition, MeasuredTail> measured = new ConcurrentHashMap<>();
+
+    private final MeasuredTail.Budget budget = new MeasuredTail.Budget();
     private final SalvageStore store;
     private final Consumer<SalvageManifest> saved;
     private final BridgeEffects local;
@@ -55,11 +77,46 @@ final class Salvage {
     CompletableFuture<CutContent> measure(MirrorPartition partition, long from) {
         return CompletableFuture.supplyAsync(
                 () -> {
-                    CutContent content = new CutContent();
-                    read(partition, from, (records, headers) -> content.add(headers));
-                    return content;
+                    Response.PartitionDescription log = describe(partition);
+                    MeasuredTail known = measured.get(partition);
+                    return known != null && known.describes(from, log)
+                            ? known.content()
+                            : measure(partition, from, log);
                 },
                 io);
+    }
+
+    private CutContent measure(MirrorPartition partition, long from, Response.PartitionDescription log) {
+        forget(partition);
+        MeasuredTail tail = new MeasuredTail(store, budget, partition, from, log);
+        boolean kept = false;
+        try {
+            kept = read(partition, from, tail::add) == log.logEndOffset()
+                    && tail.isLarge()
+                    && measured.putIfAbsent(partition, tail) == null;
+        } finally {
+            if (!kept) {
+                tail.discardDraft();
+            }
+        }
+        if (kept) {
+            CompletableFuture.delayedExecutor(DRAFT_MINUTES, TimeUnit.MINUTES, io)
+                    .execute(tail::discardDraft);
+            CompletableFuture.delayedExecutor(MEASUREMENT_HOURS, TimeUnit.HOURS, io)
+                    .execute(() -> measured.remove(partition, tail));
+        }
+        return tail.content();
+    }
+
+    private void forget(MirrorPartition partition) {
+        MeasuredTail tail = measured.remove(partition);
+        if (tail != null) {
+            tail.discardDraft();
+        }
+    }
+
+    private Response.PartitionDescription describe(MirrorPartition partition) {
+        return BridgeReads.retried(() -> local.describe(partition.bridgeId())).join();
     }
 
     /**
@@ -77,18 +134,40 @@ final class Salvage {
     CompletableFuture<Saved> save(MirrorPartition partition, Effect.Salvage effect, @Nullable String sourceClusterId) {
         SalvageSubject subject = new SalvageSubject(
                 partition.id(), partition.topic(), effect.id(), effect.reason(), sourceClusterId, effect.fromOffset());
-        CutContent content = new CutContent();
         return CompletableFuture.supplyAsync(
                 () -> {
-                    try (SalvageDraft draft = open(subject, effect.bytes())) {
-                        long end = read(
-                                partition,
-                                effect.fromOffset(),
-                                (records, headers) -> append(draft, content, records, headers));
-                        return seal(draft, end);
-                    }
+                    Saved result = sealMeasured(partition, subject)
+                            .orElseGet(() -> readAndSeal(partition, subject, effect.bytes()));
+                    forget(partition);
+                    return result;
                 },
                 io);
+    }
+
+    private Optional<Saved> sealMeasured(MirrorPartition partition, SalvageSubject subject) {
+        MeasuredTail tail = measured.get(partition);
+        if (tail == null) {
+            return Optional.empty();
+        }
+        Response.PartitionDescription log = describe(partition);
+        try (SalvageDraft draft = tail.takeDraft(subject.fromOffset(), log)) {
+            if (draft == null) {
+                return Optional.empty();
+            }
+            draft.assign(subject);
+            return Optional.of(seal(draft, log.logEndOffset()));
+        } catch (IOException e) {
+            throw failed(e);
+        }
+    }
+
+    private Saved readAndSeal(MirrorPartition partition, SalvageSubject subject, long bytes) {
+        CutContent content = new CutContent();
+        try (SalvageDraft draft = open(subject, bytes)) {
+            long end = read(
+                    partition, subject.fromOffset(), (records, headers) -> append(draft, content, records, headers));
+            return seal(draft, end);
+        }
     }
 
     private SalvageDraft open(SalvageSubject subject, long bytes) {
@@ -109,12 +188,19 @@ final class Salvage {
     private long read(MirrorPartition partition, long from, BiConsumer<Response.Records, List<BatchHeader>> parts) {
         long next = from;
         while (true) {
-            Response.Records records = local.read(partition, next, READ_BYTES).join();
-            List<BatchHeader> headers = headers(records);
-            next = nextOffset(partition, records, headers, next);
-            parts.accept(records, headers);
-            if (next >= records.logEndOffset()) {
-                return records.logEndOffset();
+            long offset = next;
+            reading.lock();
+            try {
+                Response.Records records = BridgeReads.retried(() -> local.read(partition, offset, READ_BYTES))
+                        .join();
+                List<BatchHeader> headers = headers(records);
+                next = nextOffset(partition, records, headers, next);
+                parts.accept(records, headers);
+                if (next >= records.logEndOffset()) {
+                    return records.logEndOffset();
+                }
+            } finally {
+                reading.unlock();
             }
         }
     }

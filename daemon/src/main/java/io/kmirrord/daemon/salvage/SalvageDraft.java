@@ -22,8 +22,8 @@ public final class SalvageDraft implements AutoCloseable {
 
     private final SalvageStore store;
     private final SalvageDisk disk;
-    private final SalvageSubject subject;
-    private final Path file;
+    private SalvageSubject subject;
+    private Path file;
     private final FileChannel channel;
     private final CRC32C crc = new CRC32C();
     private long batches;
@@ -62,6 +62,23 @@ public final class SalvageDraft implements AutoCloseable {
         bytes += content.remaining();
         batches += batchCount;
         records += recordCount;
+    }
+
+    /** Hands what was written to another truncation of the same records, which names the salvage. Blocks. */
+    public void assign(SalvageSubject truncation) throws IOException {
+        Path before = file;
+        file = store.claim(truncation);
+        subject = truncation;
+        try {
+            Durable.rename(store.draftOf(before), store.draftOf(file));
+        } finally {
+            store.ended(before);
+        }
+    }
+
+    /** Throws {@link SalvageException} unless so many bytes are free beside the reserve. Blocks. */
+    public void requireFree(long needed) throws IOException {
+        disk.require(needed);
     }
 
     /**

@@ -83,7 +83,7 @@ public final class SalvageStore {
         Durable.createFolder(dir, folder);
         leftovers.removeIn(folder);
         disk.require(bytes);
-        Path file = claim(folder, subject.name());
+        Path file = claim(subject);
         try {
             return new SalvageDraft(this, disk, subject, file);
         } catch (IOException e) {
@@ -103,7 +103,9 @@ public final class SalvageStore {
     }
 
     /** A cut may be tried again under the name of one that was saved whole: that one holds what this one lacks. */
-    private Path claim(Path folder, String name) {
+    Path claim(SalvageSubject subject) throws SalvageException {
+        Path folder = folder(subject);
+        String name = subject.name();
         Path file = folder.resolve(name + DATA);
         for (int attempt = 2; Files.exists(file) || !drafts.add(file); attempt++) {
             file = folder.resolve(name + "-" + attempt + DATA);
