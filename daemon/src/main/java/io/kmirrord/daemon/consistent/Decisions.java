@@ -59,12 +59,18 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
      * @param wanted see {@link Search#run}
      */
     Survey survey(Scope scope, List<DesiredTopic> topics, Predicate<String> wanted) throws NoRecoveryPoint {
+        return survey(scope, topics, wanted, new TailCache(0));
+    }
+
+    /** As above, without reading the batches that earlier searches have left in a cache. */
+    Survey survey(Scope scope, List<DesiredTopic> topics, Predicate<String> wanted, TailCache cache)
+            throws NoRecoveryPoint {
         if (scope.settings().consistentWindowMs() == 0) {
             throw new NoRecoveryPoint(
                     RecoveryCause.NOT_ENABLED, "the mirror does not have " + MirrorSettings.CONSISTENT + "=true");
         }
         try (DestinationClient destination = open()) {
-            LocalLogs logs = new LocalLogs(scope, topics, journal, limits, destination.client());
+            LocalLogs logs = new LocalLogs(scope, topics, journal, limits, destination.client(), cache);
             return new Search(scope, logs, journal.read(destination.client()), order(scope), calls.nowMs())
                     .run(wanted, journal.refusal());
         }

@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -62,12 +63,20 @@ final class LocalLogs implements Logs {
     private final Scope scope;
     private final Journal journal;
     private final WireClient destination;
+    private final TailCache cache;
     private final ClusterMetadata metadata;
     private final Map<TopicPartition, Long> sourceStarts = new HashMap<>();
 
     record Obstacle(RecoveryProblem problem, boolean undecided) {}
 
-    LocalLogs(Scope scope, List<DesiredTopic> topics, Journal journal, CleanerLimits cleaner, WireClient destination) {
+    LocalLogs(
+            Scope scope,
+            List<DesiredTopic> topics,
+            Journal journal,
+            CleanerLimits cleaner,
+            WireClient destination,
+            TailCache cache) {
+        this.cache = cache;
         this.scope = scope;
         this.journal = journal;
         this.destination = destination;
@@ -84,6 +93,26 @@ final class LocalLogs implements Logs {
                 .within(LEADER_TIME);
         partitions.forEach(partition -> takeEnd(partition, reported.get(partition)));
         limits = cleaner.read(scope, ends.keySet());
+        cache.start(versions());
+    }
+
+    /** Leaves out a log without a cleaner limit, whose batches can change at any time. */
+    private Map<TopicPartition, TailCache.Version> versions() {
+        Map<TopicPartition, TailCache.Version> versions = new HashMap<>();
+        for (TopicPartition partition : limits.keySet()) {
+            Round.Topic topic = Objects.requireNonNull(local.get(partition.topic()));
+            Recorded state = Objects.requireNonNull(scope.states().get(partition));
+            destination
+                    .leader(partition)
+                    .ifPresent(leader -> versions.put(
+                            partition,
+                            new TailCache.Version(
+                                    topic.id(),
+                                    topic.generation(),
+                                    leader.leaderEpoch(),
+                                    state.memory().cuts())));
+        }
+        return versions;
     }
 
     private void describe(DesiredTopic topic, ClusterMetadata.@Nullable Topic described) {
@@ -169,7 +198,7 @@ final class LocalLogs implements Logs {
     public Map<TopicPartition, Tail> tails(Map<TopicPartition, Tail.Range> ranges) throws NoRecoveryPoint {
         long startNanos = System.nanoTime();
         try {
-            return new TailReader(destination, metadata, ends).read(ranges);
+            return new TailReader(destination, metadata, ends, cache).read(ranges);
         } finally {
             if (System.nanoTime() - startNanos >= TailReader.MOST_TIME.toNanos()) {
                 ranges.keySet().forEach(partition -> slow.add(partition.topic()));

@@ -62,6 +62,7 @@ final class Supervisor implements AutoCloseable {
 
     final Decisions decisions;
     final Offers offers = new Offers();
+    private final TailCache tails = new TailCache(TailCache.MOST_BATCHES);
     private final MirrorCalls calls;
     private final Runnable discoverSoon;
     private final Window window;
@@ -204,7 +205,7 @@ final class Supervisor implements AutoCloseable {
                 Math.min(length.toMillis(), scope.settings().groups().intervalMs()));
         List<Skipped> findings = new ArrayList<>();
         try {
-            Survey survey = decisions.survey(scope, scope.running(), topic -> true);
+            Survey survey = decisions.survey(scope, scope.running(), topic -> true, tails);
             pointMs = survey.blocked().isEmpty() ? pointMs(survey, recordedMs) : 0;
             Window.Moved moved = move(scope, survey);
             RecoverySets sets =
@@ -274,6 +275,7 @@ final class Supervisor implements AutoCloseable {
     }
 
     private void cleanUp(Scope scope) {
+        tails.start(Map.of());
         stopRecorder();
         Map<RecordKey.SyncReport, RecordValue.SyncReport> inUse = reports(IN_USE);
         if (inUse.isEmpty()) {

@@ -3,7 +3,6 @@ package io.kmirrord.daemon.consistent;
 
 import static io.kmirrord.daemon.consistent.journal.Journal.DESTINATION;
 
-import io.kmirrord.daemon.consistent.journal.InternalRecords;
 import io.kmirrord.daemon.consistent.journal.LogScanner;
 import io.kmirrord.daemon.consistent.journal.UnreadableRecord;
 import io.kmirrord.daemon.consistent.plan.NoRecoveryPoint;
@@ -22,16 +21,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.record.internal.RecordBatch;
 
 /**
  * Reads the ends of the destination's logs. Blocks, and fails with {@link NoAnswerException}.
  *
  * @param ends the high watermarks at which to stop; a partition without one counts as empty
  */
-record TailReader(WireClient client, ClusterMetadata metadata, Map<TopicPartition, Long> ends) {
+record TailReader(WireClient client, ClusterMetadata metadata, Map<TopicPartition, Long> ends, TailCache cache) {
     /** A stuck journal, or a transaction that never ends, would have hours of data read again and again. */
     static final Duration MOST_TIME = Duration.ofSeconds(60);
 
@@ -51,9 +51,11 @@ record TailReader(WireClient client, ClusterMetadata metadata, Map<TopicPartitio
                 partition, new Builder(starts.getOrDefault(partition, 0L), range, ends.getOrDefault(partition, 0L))));
         long deadlineNanos = System.nanoTime() + MOST_TIME.toNanos();
         try {
-            // A second pass follows a skip.
-            scan(builders, deadlineNanos);
-            scan(builders, deadlineNanos);
+            AtomicInteger markers = new AtomicInteger();
+            boolean skipped = true;
+            while (skipped) {
+                skipped = scan(builders, markers, deadlineNanos);
+            }
         } catch (UnreadableRecord e) {
             throw new NoRecoveryPoint(RecoveryCause.RECORDS_MISSING, e.reason());
         }
@@ -67,20 +69,30 @@ record TailReader(WireClient client, ClusterMetadata metadata, Map<TopicPartitio
         return tails;
     }
 
-    private void scan(Map<TopicPartition, Builder> builders, long deadlineNanos) throws NoRecoveryPoint {
+    /** Returns whether a partition needs another scan, because it has reached offsets that are skipped or cached. */
+    private boolean scan(Map<TopicPartition, Builder> builders, AtomicInteger markers, long deadlineNanos)
+            throws NoRecoveryPoint {
         Map<TopicPartition, Long> positions = new HashMap<>();
         builders.forEach((partition, builder) -> {
+            markers.addAndGet(takeCached(partition, builder));
             if (!builder.isComplete()) {
                 positions.put(partition, builder.next());
             }
         });
         Set<TopicPartition> unfinished = new HashSet<>();
+        AtomicBoolean skipped = new AtomicBoolean();
         try (LogScanner scanner = new LogScanner(DESTINATION, client, metadata, positions)) {
-            AtomicInteger markers = new AtomicInteger();
+            AtomicLong lastNanos = new AtomicLong(System.nanoTime());
             scanner.read((partition, batch) -> {
                 Builder builder = Objects.requireNonNull(builders.get(partition));
-                builder.take(partition, batch);
-                if (builder.isComplete() || builder.next() > batch.nextOffset()) {
+                BatchSummary summary = BatchSummary.of(partition, batch);
+                long nowNanos = System.nanoTime();
+                cache.add(partition, builder.next(), summary, nowNanos - lastNanos.getAndSet(nowNanos));
+                builder.take(summary);
+                if (builder.isComplete()) {
+                    scanner.finish(partition);
+                } else if (builder.next() > batch.nextOffset() || cache.at(partition, builder.next()) != null) {
+                    skipped.set(true);
                     scanner.finish(partition);
                 } else if (markers.addAndGet(batch.isControlBatch() ? 1 : 0) > MOST_MARKERS
                         || System.nanoTime() - deadlineNanos > 0) {
@@ -96,6 +108,21 @@ record TailReader(WireClient client, ClusterMetadata metadata, Map<TopicPartitio
                             + partition + "; accepted: " + MOST_MARKERS + " markers and " + MOST_TIME.toSeconds()
                             + " s of reading. Check the source for a hanging transaction");
         }
+        return skipped.get();
+    }
+
+    /** Returns the number of markers taken. */
+    private int takeCached(TopicPartition partition, Builder builder) {
+        int markers = 0;
+        while (!builder.isComplete()) {
+            BatchSummary batch = cache.at(partition, builder.next());
+            if (batch == null) {
+                break;
+            }
+            builder.take(batch);
+            markers += batch.isControlBatch() ? 1 : 0;
+        }
+        return markers;
     }
 
     /**
@@ -140,24 +167,24 @@ record TailReader(WireClient client, ClusterMetadata metadata, Map<TopicPartitio
             return next >= end;
         }
 
-        void take(TopicPartition partition, RecordBatch batch) {
+        void take(BatchSummary batch) {
             if (isComplete()) {
                 return;
             }
-            if (!LogScanner.isComplete(next, batch) && next < range.needed()) {
+            if (!batch.isCompleteFrom(next) && next < range.needed()) {
                 hole = hole < 0 ? next : hole;
                 gap = true;
-                from = LogScanner.isComplete(batch.baseOffset(), batch) ? batch.baseOffset() : batch.nextOffset();
-            } else if (!LogScanner.isComplete(next, batch)) {
+                from = batch.whole() ? batch.baseOffset() : batch.nextOffset();
+            } else if (!batch.isCompleteFrom(next)) {
                 examines = false;
             }
             if (batch.isControlBatch() && !examines) {
-                if (InternalRecords.isCommit(partition, batch)) {
+                if (batch.isCommit()) {
                     end = next;
                     return;
                 }
             } else if (batch.isControlBatch()) {
-                takeMarker(partition, batch);
+                takeMarker(batch);
             } else if (batch.isTransactional() && examines) {
                 open.merge(
                         batch.producerId(),
@@ -173,8 +200,8 @@ record TailReader(WireClient client, ClusterMetadata metadata, Map<TopicPartitio
         }
 
         /** Offsets that are missing count too, because the log cannot end after them. */
-        private void takePlain(RecordBatch batch) {
-            boolean compacted = !LogScanner.isComplete(next, batch);
+        private void takePlain(BatchSummary batch) {
+            boolean compacted = !batch.isCompleteFrom(next);
             if (compacted || !batch.isTransactional()) {
                 plain.add(new PlainRecords.Run(next, batch.nextOffset(), batch.partitionLeaderEpoch(), epoch));
                 if (batch.nextOffset() > range.needed()) {
@@ -183,9 +210,9 @@ record TailReader(WireClient client, ClusterMetadata metadata, Map<TopicPartitio
             }
         }
 
-        private void takeMarker(TopicPartition partition, RecordBatch batch) {
+        private void takeMarker(BatchSummary batch) {
             Open ended = open.remove(batch.producerId());
-            if (ended == null || batch.baseOffset() >= end || !InternalRecords.isCommit(partition, batch)) {
+            if (ended == null || batch.baseOffset() >= end || !batch.isCommit()) {
                 return;
             }
             commits.add(new Tail.Committed(

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class TailReaderTest {
     private static final short EPOCH = 2;
 
-    private static RecordBatch records(long producerId, int leaderEpoch, long base, long... offsets) {
+    static RecordBatch records(long producerId, int leaderEpoch, long base, long... offsets) {
         MemoryRecordsBuilder builder = MemoryRecords.builder(
                 ByteBuffer.allocate(512),
                 RecordBatch.MAGIC_VALUE_V2,
@@ -41,7 +41,7 @@ class TailReaderTest {
         return builder.build().batches().iterator().next();
     }
 
-    private static RecordBatch marker(long producerId, long offset, ControlRecordType type) {
+    static RecordBatch marker(long producerId, long offset, ControlRecordType type) {
         return MemoryRecords.withEndTransactionMarker(
                         offset, 100 + offset, 9, producerId, EPOCH, new EndTransactionMarker(type, 0))
                 .batches()
@@ -55,7 +55,7 @@ class TailReaderTest {
 
     private static Tail read(long logStart, Tail.Range range, long end, RecordBatch... batches) {
         TailReader.Builder builder = new TailReader.Builder(logStart, range, end);
-        List.of(batches).forEach(batch -> builder.take(new TopicPartition("a", 1), batch));
+        List.of(batches).forEach(batch -> builder.take(BatchSummary.of(new TopicPartition("a", 1), batch)));
         assertThat(builder.isComplete()).isTrue();
         return builder.tail();
     }

@@ -16,9 +16,9 @@ public final class Tails {
             long logStart, Tail.Range range, long highWatermark, LongFunction<Optional<RecordBatch>> batches) {
         TailReader.Builder builder = new TailReader.Builder(logStart, range, highWatermark);
         while (!builder.isComplete()) {
-            builder.take(
+            builder.take(BatchSummary.of(
                     new TopicPartition("model", 0),
-                    batches.apply(builder.next()).orElseThrow());
+                    batches.apply(builder.next()).orElseThrow()));
         }
         return builder.tail();
     }
