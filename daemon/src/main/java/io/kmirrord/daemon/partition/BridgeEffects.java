@@ -12,6 +12,7 @@ import io.kmirrord.bridge.wire.Frames;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
+import io.kmirrord.daemon.source.BridgeReads;
 import io.kmirrord.protocol.BatchHeader;
 import io.kmirrord.protocol.RecordBatches;
 import io.kmirrord.statemachine.Effect;
@@ -51,8 +52,12 @@ final class BridgeEffects {
     }
 
     CompletableFuture<Response.PartitionDescription> describe(TopicIdPartition id) {
-        return bridge.send(new Request.Describe(List.of(id)), Response.Description.class)
-                .thenApply(description -> led(id, description));
+        return description(id).thenApply(description -> led(id, description));
+    }
+
+    /** After a restart, all partitions request theirs concurrently, and long epoch histories fill the bridge's output. */
+    private CompletableFuture<Response.Description> description(TopicIdPartition id) {
+        return BridgeReads.retried(() -> bridge.send(new Request.Describe(List.of(id)), Response.Description.class));
     }
 
     /** Returns the partition's cleaner limit; {@link Long#MAX_VALUE} if it has none. */
@@ -221,17 +226,16 @@ final class BridgeEffects {
 
     CompletableFuture<Event> awaitHighWatermark(MirrorPartition partition, Effect.AwaitHighWatermark effect) {
         EffectId id = effect.id();
-        return bridge.send(new Request.Describe(List.of(partition.bridgeId())), Response.Description.class)
-                .thenCompose(description -> {
-                    Response.PartitionDescription log = led(partition.bridgeId(), description);
-                    Fence fence = description.fences().get(partition.id().topicId());
-                    return boundary(fence, partition, id, log)
-                            .map(CompletableFuture::completedFuture)
-                            .orElseGet(() -> await(partition, id, log.logEndOffset())
-                                    .thenCompose(awaited -> describe(partition.bridgeId()))
-                                    .thenApply(now ->
-                                            boundary(fence, partition, id, now).orElseGet(() -> reached(id, now))));
-                });
+        return description(partition.bridgeId()).thenCompose(description -> {
+            Response.PartitionDescription log = led(partition.bridgeId(), description);
+            Fence fence = description.fences().get(partition.id().topicId());
+            return boundary(fence, partition, id, log)
+                    .map(CompletableFuture::completedFuture)
+                    .orElseGet(() -> await(partition, id, log.logEndOffset())
+                            .thenCompose(awaited -> describe(partition.bridgeId()))
+                            .thenApply(
+                                    now -> boundary(fence, partition, id, now).orElseGet(() -> reached(id, now))));
+        });
     }
 
     private static Optional<Event> boundary(
@@ -329,7 +333,7 @@ final class BridgeEffects {
 
     /** The fence of a topic in this node's view of the metadata. */
     CompletableFuture<Optional<Fence>> fence(MirrorPartition partition) {
-        return bridge.send(new Request.Describe(List.of(partition.bridgeId())), Response.Description.class)
+        return description(partition.bridgeId())
                 .thenApply(description -> Optional.ofNullable(
                         description.fences().get(partition.id().topicId())));
     }

@@ -2,10 +2,10 @@
 package io.kmirrord.daemon.partition;
 
 import io.kmirrord.bridge.wire.Fence;
-import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
 import io.kmirrord.daemon.replication.LimitedTopics;
+import io.kmirrord.daemon.source.ChunkedDescribe;
 import io.kmirrord.statemachine.DesiredState;
 import io.kmirrord.statemachine.FencePhase;
 import io.kmirrord.statemachine.FenceSeen;
@@ -53,8 +53,7 @@ final class LeadershipLookup {
                 partitions.stream().map(MirrorPartition::bridgeId).distinct().toList();
         Set<Integer> where = new HashSet<>();
         partitions.forEach(partition -> where.addAll(where(partition)));
-        return parts.bridge()
-                .send(new Request.Describe(ids), Response.Description.class)
+        return ChunkedDescribe.withoutEpochs(parts.bridge(), ids)
                 .thenCompose(
                         description -> parts.topic().readToEnd(where, view -> join(partitions, view, description)));
     }

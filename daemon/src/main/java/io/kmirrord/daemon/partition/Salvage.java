@@ -116,7 +116,7 @@ final class Salvage {
     }
 
     private Response.PartitionDescription describe(MirrorPartition partition) {
-        return BridgeReads.retried(() -> local.describe(partition.bridgeId())).join();
+        return local.describe(partition.bridgeId()).join();
     }
 
     /**

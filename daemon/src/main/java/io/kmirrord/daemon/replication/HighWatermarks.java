@@ -2,11 +2,11 @@
 package io.kmirrord.daemon.replication;
 
 import io.kmirrord.bridge.client.BridgeClient;
-import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
 import io.kmirrord.daemon.shard.CpuShare;
 import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.daemon.source.ChunkedDescribe;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -100,9 +100,8 @@ final class HighWatermarks {
     }
 
     private void send(Map<TopicIdPartition, Requested> requested) {
-        Request request = new Request.Describe(List.copyOf(requested.keySet()));
         reported = new CompletableFuture<>();
-        queue.then(bridge.send(request, Response.Description.class), (description, problem) -> {
+        queue.then(ChunkedDescribe.withoutEpochs(bridge, List.copyOf(requested.keySet())), (description, problem) -> {
             try {
                 // Without an answer the next poll asks again, and WATCH reports a lost connection.
                 if (description != null) {

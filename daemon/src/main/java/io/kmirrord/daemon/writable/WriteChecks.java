@@ -11,6 +11,7 @@ import io.kmirrord.daemon.dispatch.NodeRequests;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.shard.TaskThread;
+import io.kmirrord.daemon.source.ChunkedDescribe;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.DaemonRequest.WriteCheck;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -42,8 +43,7 @@ public record WriteChecks(BridgeClient bridge, LongSupplier nowMs) {
                         (partition, end) -> ends.put(new TopicIdPartition(topicId, partition), end)));
         try {
             BrokerState broker = new BrokerState(
-                    Calls.await(() ->
-                            bridge.send(new Request.Describe(List.copyOf(ends.keySet())), Response.Description.class)),
+                    Calls.await(() -> ChunkedDescribe.withoutEpochs(bridge, List.copyOf(ends.keySet()))),
                     ifSupported(new Request.DescribeHolds(List.of()), Response.Holds.class)
                             .map(Response.Holds::holds)
                             .orElse(Map.of()),
