@@ -183,7 +183,9 @@ public record VerifyReport(
                     row.partition(),
                     text(row.comparedTo()),
                     text(row.ofOffset()),
-                    row.reason() == null ? "in progress" : row.reason()));
+                    row.reason() != null
+                            ? row.reason()
+                            : row.comparedTo() == null ? "no progress reported yet" : "in progress"));
             blocks.add(table.toString());
         }
         if (partitions == 0) {

@@ -175,7 +175,8 @@ final class VerifyCommandTest {
                 ended("orders", 0, running).key(),
                 new RecordValue.Verification("orders", null, running, 0, FakeCluster.NOW_MS)));
         assertThat(cluster.run("verify", "west", "--status").out())
-                .contains("in progress")
+                .containsOnlyOnce("in progress")
+                .contains("no progress reported yet")
                 .doesNotContain("no verification");
         cluster.run("verify", "west", "--stop");
         assertNothingRuns();

@@ -10,7 +10,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link TailReader} needs of a batch. Immutable.
+ * The fields of a batch that a {@link TailReader} needs. Immutable.
  *
  * @param whole whether it has a record at each of its offsets
  * @param unreadable why its marker cannot be read, which matters only if a plan needs it

@@ -29,7 +29,7 @@ final class MeasuredTail {
 
     private static final int MOST_DRAFTS = 256;
 
-    /** What the drafts of all measurements share. */
+    /** The open files and disk space of all drafts. */
     static final class Budget {
         private final Semaphore files = new Semaphore(MOST_DRAFTS);
         private final AtomicLong bytes = new AtomicLong();

@@ -4,7 +4,7 @@ package io.kmirrord.daemon.verify;
 import io.kmirrord.statemachine.verify.VerifyPass;
 
 /**
- * What the comparison of keys needs of a record. A transaction marker has one entry for each bucket that its transaction wrote to,
+ * A record, reduced for the comparison of keys. A transaction marker has one entry for each bucket that its transaction wrote to,
  * so that a bucket can be evaluated without the others. Immutable.
  *
  * @param high with {@code low}, the digest of the key
