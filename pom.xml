@@ -80,6 +80,9 @@
     <flink.version>2.2.1</flink.version>
     <flink-kafka.version>5.0.0-2.2</flink-kafka.version>
     <spark.version>4.3.0</spark.version>
+    <!-- For the tests of Kafka itself, which the shard "kafka" resolves at run time. -->
+    <kafka-junit.version>5.13.1</kafka-junit.version>
+    <mockito.version>5.20.0</mockito.version>
     <!-- The KDC of tests of Kerberos. -->
     <kerby.version>2.1.2</kerby.version>
 
