@@ -115,6 +115,14 @@ class RemovedBeforeFailbackIT {
     }
 
     @Test
+    void aLargeTailIsSalvagedWhole() {
+        TopicPartition partition = splitBrain("large-tail", 50);
+        Records.write(forth.source(), partition, 60, "A".repeat(100_000));
+        startMirroring(partition, remembered(partition));
+        requireGoesOn(partition);
+    }
+
+    @Test
     void theNewSourceDeletedTheCommonPart() throws Exception {
         TopicPartition partition = splitBrain("deleted-at-b", 50);
         atB.deleteBefore(partition, COMMON + 20);
