@@ -38,13 +38,18 @@ public final class MonitoringServer implements AutoCloseable {
     private final HttpServer server;
     private final ThreadPoolExecutor executor;
 
+    /** Sets the bounds of all HTTP servers in this JVM. A JVM that has other servers must call it before the first is created. */
+    public static void setBounds() {
+        BOUNDS.forEach((key, value) -> System.setProperty(key, System.getProperty(key, value)));
+    }
+
     /**
      * Listens.
      *
      * @throws IOException when that address cannot be listened on; the message names it and says what to do
      */
     public MonitoringServer(Endpoint listen, MonitoringPages pages) throws IOException {
-        BOUNDS.forEach((key, value) -> System.setProperty(key, System.getProperty(key, value)));
+        setBounds();
         try {
             server = HttpServer.create(new InetSocketAddress(listen.host(), listen.port()), WAITING);
         } catch (IOException | RuntimeException e) {

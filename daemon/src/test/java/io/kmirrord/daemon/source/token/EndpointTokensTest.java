@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.kmirrord.daemon.monitoring.http.MonitoringServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,6 +19,7 @@ import javax.security.auth.login.AppConfigurationEntry;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +31,11 @@ final class EndpointTokensTest {
     private final List<String> received = new CopyOnWriteArrayList<>();
     private volatile String accepted = "";
     private HttpServer server;
+
+    @BeforeAll
+    static void keepTheBoundsForLaterTests() {
+        MonitoringServer.setBounds();
+    }
 
     @BeforeEach
     void start() throws IOException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.kmirrord.daemon.monitoring.http.MonitoringServer;
 import io.kmirrord.protocol.security.TokenLogin;
 import io.kmirrord.testkit.security.CertificateAuthority;
 import io.kmirrord.testkit.security.TokenAuthority;
@@ -24,6 +25,7 @@ import javax.net.ssl.SSLContext;
 import javax.security.auth.login.AppConfigurationEntry;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +47,11 @@ final class OpaqueTokensTest {
             """)
     void theResponseGivesTheLifetime(String response, long seconds) throws IOException {
         assertThat(EndpointTokens.parse(response, 7).lifetimeMs()).isEqualTo(7 + seconds * 1_000);
+    }
+
+    @BeforeAll
+    static void keepTheBoundsForLaterTests() {
+        MonitoringServer.setBounds();
     }
 
     @Test
