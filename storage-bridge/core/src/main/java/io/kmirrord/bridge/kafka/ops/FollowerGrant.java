@@ -28,6 +28,9 @@ final class FollowerGrant {
     /** Other writers fill the volume too, so a grant is renewed even if it is not used up. */
     private static final long RENEW_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** Near the floor, other writers can take all the room within that time, so only small appends share a measurement. */
+    private static final long UNMEASURED_BYTES = 256 << 10;
+
     /** The partitions that retry together share one rejection. */
     private static final long REJECTION_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -123,7 +126,8 @@ final class FollowerGrant {
 
     private boolean isDue(long bytes) {
         long interval = switch (state) {
-            case NEW, GRANTED, AMPLE -> remaining < bytes ? 0 : RENEW_NANOS;
+            case NEW, GRANTED -> remaining < bytes || takenSinceRequest + bytes > UNMEASURED_BYTES ? 0 : RENEW_NANOS;
+            case AMPLE -> remaining < bytes ? 0 : RENEW_NANOS;
             case REJECTED -> REJECTION_NANOS;
             case ABSENT -> RENEW_NANOS;
             case UNSUPPORTED -> UNSUPPORTED_NANOS;

@@ -136,6 +136,15 @@ final class FollowerGrantTest {
     }
 
     @Test
+    void nearTheFloorEvenAFreshGrantIsConfirmedBeforeALargeAppend() throws BridgeException {
+        respond("20000000");
+        append(1);
+        respond("full");
+        append(1);
+        assertThatThrownBy(() -> append(600_000)).hasMessage("full");
+    }
+
+    @Test
     void anOlderBridgeIsNotQueriedForEachAppend() throws BridgeException {
         respond();
         append(1);
