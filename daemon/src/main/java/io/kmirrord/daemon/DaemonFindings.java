@@ -9,15 +9,16 @@ import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.assessment.Assessment;
-import io.kmirrord.statemachine.assessment.DegradedBridges;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.statemachine.assessment.NodeReports;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.RecoverySearch;
 import io.kmirrord.statemachine.assessment.Rehearsals;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
 import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
+import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecoveryPoint;
@@ -124,16 +125,14 @@ final class DaemonFindings {
     static Map<String, List<Finding>> ofNode(StateView view, int nodeId, Rehearsal rehearsal) {
         Map<String, List<Finding>> findings = ofHolds(view, nodeId);
         RecordValue.Heartbeat own = view.heartbeats().get(nodeId);
-        for (Finding degraded : new DegradedBridges(own == null ? Map.of() : Map.of(nodeId, own.bridge())).findings()) {
-            view.mirrors()
-                    .forEach(mirror -> findings.computeIfAbsent(mirror, key -> new ArrayList<>())
-                            .add(degraded));
-        }
-        for (String mirror : rehearsal.faults().isEmpty() ? List.<String>of() : view.mirrors()) {
-            if (view.topics(mirror).values().stream().anyMatch(topic -> topic.state() != Desired.STOPPED)) {
-                findings.computeIfAbsent(mirror, key -> new ArrayList<>())
-                        .addAll(new Rehearsals(mirror, Map.of(nodeId, rehearsal)).findings());
-            }
+        Map<Integer, BridgeCondition> bridge = own == null ? Map.of() : Map.of(nodeId, own.bridge());
+        for (String mirror : view.mirrors()) {
+            boolean affected = !rehearsal.faults().isEmpty()
+                    && view.topics(mirror).values().stream().anyMatch(topic -> topic.state() != Desired.STOPPED);
+            new NodeReports(bridge, new Rehearsals(mirror, affected ? Map.of(nodeId, rehearsal) : Map.of()))
+                    .findings()
+                    .forEach(finding -> findings.computeIfAbsent(mirror, key -> new ArrayList<>())
+                            .add(finding));
         }
         return findings;
     }

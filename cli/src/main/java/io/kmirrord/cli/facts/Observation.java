@@ -7,8 +7,8 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.assessment.DegradedBridges;
 import io.kmirrord.statemachine.assessment.Evidence;
+import io.kmirrord.statemachine.assessment.NodeReports;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.Rehearsals;
 import io.kmirrord.statemachine.assessment.SourceEnd;
@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -247,15 +246,18 @@ public record Observation(
 
     /** Adds the working daemons' bridges, and their rehearsals while a partition has yet to open. */
     private Map<String, RecordValue.SyncReport> reports(List<PartitionEvidence> partitions) {
-        Map<Integer, Rehearsal> byNode = new HashMap<>();
-        if (partitions.stream().anyMatch(one -> one.isActive() || one.state() != StateName.STOPPED)) {
-            brokers.forEach(node ->
-                    Optional.ofNullable(running(node)).ifPresent(heartbeat -> byNode.put(node, heartbeat.rehearsal())));
-        }
+        Map<Integer, Rehearsal> rehearsals = new HashMap<>();
         Map<Integer, BridgeCondition> bridges = new HashMap<>();
-        brokers.forEach(node ->
-                Optional.ofNullable(running(node)).ifPresent(heartbeat -> bridges.put(node, heartbeat.bridge())));
-        return new Rehearsals(facts.mirror(), byNode).addedTo(new DegradedBridges(bridges).addedTo(facts.notSynced()));
+        for (int node : brokers) {
+            RecordValue.Heartbeat heartbeat = running(node);
+            if (heartbeat != null) {
+                rehearsals.put(node, heartbeat.rehearsal());
+                bridges.put(node, heartbeat.bridge());
+            }
+        }
+        boolean fenced = partitions.stream().anyMatch(one -> one.isActive() || one.state() != StateName.STOPPED);
+        return new NodeReports(bridges, new Rehearsals(facts.mirror(), fenced ? rehearsals : Map.of()))
+                .addedTo(facts.notSynced());
     }
 
     private List<Evidence.Node> nodes() {

@@ -23,7 +23,7 @@ public final class MirrorReports {
 
     /** Subjects that report an unfinished operation, an RPO limit, a disk or a rehearsal, and no item that a sync skipped. */
     static final Map<String, FindingCode> OPERATIONS = Map.of(
-            DegradedBridges.SUBJECT,
+            NodeReports.BRIDGES,
             FindingCode.BRIDGE_DEGRADED,
             UnfinishedSwitchover.SUBJECT,
             FindingCode.SWITCHOVER_UNFINISHED,

@@ -2,11 +2,9 @@
 package io.kmirrord.statemachine.assessment;
 
 import io.kmirrord.statemachine.settings.NameList;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,25 +13,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Derives findings and a readiness item from the daemons' rehearsals. Pure.
+ * Derives the items of a report and a readiness item from the daemons' rehearsals. Pure.
  *
  * @param byNode of the working daemons
  */
 public record Rehearsals(String mirror, Map<Integer, Rehearsal> byNode) {
     static final String SUBJECT = "rehearsal";
     private static final int SHOWN = 3;
-
-    /** Returns a mirror's reports, and one with the lasting faults if there are any. */
-    public Map<String, RecordValue.SyncReport> addedTo(Map<String, RecordValue.SyncReport> reports) {
-        Map<String, RecordValue.SyncReport> all = new HashMap<>(reports);
-        MirrorReports.add(all, SUBJECT, items(Rehearsal.Fault::lasting));
-        return all;
-    }
-
-    /** Returns one finding for each reason of the lasting faults. */
-    public List<Finding> findings() {
-        return MirrorReports.findings(addedTo(Map.of()));
-    }
 
     /** Returns the item of {@code check}, for which a new fault counts too. */
     public ReadinessItem item() {
@@ -57,7 +43,7 @@ public record Rehearsals(String mirror, Map<Integer, Rehearsal> byNode) {
         return "a failover could fail: " + NameList.first(clauses(items), SHOWN).joined("; ");
     }
 
-    private List<Skipped> items(Predicate<Rehearsal.Fault> wanted) {
+    List<Skipped> items(Predicate<Rehearsal.Fault> wanted) {
         List<Skipped> items = new ArrayList<>();
         new TreeMap<>(byNode)
                 .forEach((node, rehearsal) -> rehearsal.of(mirror).stream()

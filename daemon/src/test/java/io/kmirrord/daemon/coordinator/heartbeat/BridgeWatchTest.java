@@ -4,8 +4,9 @@ package io.kmirrord.daemon.coordinator.heartbeat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.wire.Response;
-import io.kmirrord.statemachine.assessment.DegradedBridges;
 import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.statemachine.assessment.NodeReports;
+import io.kmirrord.statemachine.assessment.Rehearsals;
 import io.kmirrord.statemachine.view.BridgeCondition;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,8 @@ final class BridgeWatchTest {
         BridgeCondition condition = BridgeWatch.condition(state);
 
         assertThat(condition).isEqualTo(new BridgeCondition(List.of("APPEND"), List.of(), Map.of("/full", 10L)));
-        assertThat(new DegradedBridges(Map.of(2, BridgeCondition.NONE, 3, condition)).findings())
+        assertThat(new NodeReports(Map.of(2, BridgeCondition.NONE, 3, condition), new Rehearsals("west", Map.of()))
+                        .findings())
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.code()).isEqualTo(FindingCode.BRIDGE_DEGRADED);

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statemachine.assessment;
+
+import io.kmirrord.statemachine.view.BridgeCondition;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
+import io.kmirrord.statemachine.view.Skipped;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Derives a mirror's reports from what the working daemons say about their own nodes. Pure.
+ *
+ * @param bridges by node
+ */
+public record NodeReports(Map<Integer, BridgeCondition> bridges, Rehearsals rehearsals) {
+    static final String BRIDGES = "bridges";
+
+    /** Returns a mirror's reports, and those about degraded bridges and lasting faults if there are any. */
+    public Map<String, RecordValue.SyncReport> addedTo(Map<String, RecordValue.SyncReport> reports) {
+        Map<String, RecordValue.SyncReport> all = new HashMap<>(reports);
+        MirrorReports.add(all, BRIDGES, degradations());
+        MirrorReports.add(all, Rehearsals.SUBJECT, rehearsals.items(Rehearsal.Fault::lasting));
+        return all;
+    }
+
+    /** Returns the findings of these reports alone. */
+    public List<Finding> findings() {
+        return MirrorReports.findings(addedTo(Map.of()));
+    }
+
+    private List<Skipped> degradations() {
+        List<Skipped> items = new ArrayList<>();
+        new TreeMap<>(bridges).forEach((node, bridge) -> {
+            bridge.failedHooks().forEach(hook -> items.add(item("hook", "hook " + hook + " failed on node " + node)));
+            bridge.unavailable()
+                    .forEach(feature -> items.add(item("feature", "node " + node + " lacks '" + feature + "'")));
+        });
+        return items;
+    }
+
+    private static Skipped item(String kind, String name) {
+        return new Skipped(kind, name, FindingCode.BRIDGE_DEGRADED.name(), "degrades the storage bridge");
+    }
+}
