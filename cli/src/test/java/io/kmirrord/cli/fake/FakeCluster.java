@@ -58,6 +58,9 @@ public final class FakeCluster {
     public Runnable beforeListingGroups = () -> {};
     public Runnable beforeListingBrokers = () -> {};
 
+    /** Runs where a command would wait for the next heartbeat of a real cluster. */
+    public Runnable insteadOfAwaitingHeartbeats = () -> {};
+
     /** Groups whose offsets cannot be read. */
     public Set<String> deniedGroups = Set.of();
 
@@ -169,6 +172,12 @@ public final class FakeCluster {
     }
 
     private final class Opener implements Destinations {
+        @Override
+        public boolean hasLiveHeartbeats() {
+            insteadOfAwaitingHeartbeats.run();
+            return false;
+        }
+
         @Override
         public Destination open(StateTopicConfig config, boolean create, Clock clock) {
             if (others.containsValue(at(config))) {

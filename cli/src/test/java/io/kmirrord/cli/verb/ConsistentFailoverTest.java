@@ -167,6 +167,18 @@ final class ConsistentFailoverTest {
         assertThat(values(cluster, ConsistentFailover.class)).allMatch(ConsistentFailover::preview);
     }
 
+    @Test
+    void aWrongClockDoesNotDelayTheRequest() {
+        respond(FOUND, both(new Rewind(Map.of(), true), StateName.STOPPED));
+        heartbeat(99, -40_000, List.of(ConsistentFailover.class.getSimpleName()));
+        List<Integer> requestsAtEachWait = new ArrayList<>();
+        cluster.insteadOfAwaitingHeartbeats = () ->
+                requestsAtEachWait.add(values(cluster, ConsistentFailover.class).size());
+
+        assertThat(failover("--yes").exitCode()).isZero();
+        assertThat(requestsAtEachWait).containsOnly(1);
+    }
+
     private static void assertError(Run run, CliError error, int exitCode, String... texts) {
         assertThat(run.err()).contains(error.number()).contains(texts);
         assertThat(run.exitCode()).isEqualTo(exitCode);

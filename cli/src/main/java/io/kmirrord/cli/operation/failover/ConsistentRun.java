@@ -43,6 +43,7 @@ import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.DaemonRequest.ConsistentFailover;
 import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoveryPoint;
@@ -167,6 +168,13 @@ public record ConsistentRun(
 
     /** A coordinator that is down may return in time, and one that has just started lists the request in a later heartbeat. */
     private void requireSupport() {
+        RecordValue.Heartbeat last =
+                call.heartbeatsAtHand(destination).byNode().get(destination.coordinatorNode(mirror()));
+        if (last != null
+                && last.requests().contains(plan.message(true, 0).getClass().getSimpleName())) {
+            // Whether that daemon runs makes no difference, and can take a heartbeat to find out.
+            return;
+        }
         Duration grace = Duration.ofMillis(Math.min(timeout.toMillis(), Heartbeats.FRESH_MS));
         Optional<SurveyResult.Unavailable> older = waiter(grace)
                 .until(
