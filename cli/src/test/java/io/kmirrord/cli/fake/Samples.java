@@ -137,7 +137,7 @@ public final class Samples {
         return recorded(state, generation, step, Memory.beginning(null), failure, attempt, nextRetryMs);
     }
 
-    private static Recorded recorded(
+    public static Recorded recorded(
             StateName state,
             long generation,
             int step,

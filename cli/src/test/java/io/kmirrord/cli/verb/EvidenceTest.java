@@ -9,7 +9,9 @@ import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.fake.Surveys;
+import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.survey.SourceSurvey;
@@ -352,7 +354,27 @@ final class EvidenceTest {
     }
 
     @Test
-    void theSameHoldsForAPausedMirror() {
+    void aFailoverNamesOnlyTheTopicThatHasNeverCaughtUp() {
+        PartitionId id = new PartitionId("west", Samples.id("orders"), 1);
+        cluster.progress.put(
+                id, new PartitionProgress(id, "orders", 0, 0, 20_000, 1_200, 1_200, -1, -1, 0, "", NOW_MS));
+        usersReport(1_300, 1_200, NOW_MS, new Confirmation(1, NOW_MS, true));
+        // A state can be older than the report that shows the partition as caught up.
+        Memory neverCaughtUp = Memory.beginning(null).withContactMs(-NOW_MS);
+        Recorded stopped = Samples.recorded(StateName.STOPPED, Samples.GENERATION, 20, neverCaughtUp, null, 0, -1);
+        cluster.state.react(record -> record.key() instanceof RecordKey.MirrorTopic
+                ? List.of(
+                        Samples.record("west", "orders", 0, stopped),
+                        Samples.record("west", "orders", 1, stopped),
+                        Samples.record("west", "users", 0, stopped))
+                : List.of());
+        assertThat(out("failover west"))
+                .contains("not known to have finished for orders (lacks at least")
+                .doesNotContain("users (lacks");
+    }
+
+    @Test
+    void aPausedMirrorsSourceThatRespondsToAnotherDaemonIsNotReportedAsLost() {
         VerbFixture.obey(cluster, StateName.PAUSED);
         out("pause west");
         aSourceThatRespondsToAnotherDaemonIsNotReportedAsLost();

@@ -87,8 +87,7 @@ final class SourceCheck {
      */
     Findings run(String mirror, @Nullable String clusterId, BiConsumer<SourceListing, SourceAdmin> passed) {
         try (SourceConnection connection = sources.open(mirror, settings.source(), clusterId)) {
-            // The operator may just have removed the cause of a remembered rejection.
-            connection.profile().login().backoff().shorten(Duration.ZERO);
+            connection.retryAuthentication();
             ClusterMetadata answer = await(connection.client().metadata(TopicSelection.all()));
             List<ClusterMetadata.Topic> topics = topics(mirror, connection, answer);
             Set<String> names = new TreeSet<>();

@@ -6,16 +6,54 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
 import io.kmirrord.daemon.sync.SourceClosedException;
 import io.kmirrord.testkit.fault.ClosedPort;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** A source whose mirror is given other settings while it is asked. */
+/** A source whose mirror is given other settings, or whose connections time out, while it is asked. */
 final class AdminSourceTest {
+
+    @Test
+    void aTimeoutOfTheWireClientReplacesTheAdminClient() throws Exception {
+        AtomicLong timeouts = new AtomicLong();
+        try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+                AdminSource source = new AdminSource(
+                        Map.of(
+                                "bootstrap.servers",
+                                "127.0.0.1:" + silent.getLocalPort(),
+                                "request.timeout.ms",
+                                "600000",
+                                "socket.connection.setup.timeout.ms",
+                                "600000"),
+                        SourcePolicy.EVERYTHING,
+                        () -> CompletableFuture.completedFuture(Optional.empty()),
+                        timeouts::get)) {
+            silent.setSoTimeout(30_000);
+            CompletableFuture<?> stuck = source.clusterId();
+            try (Socket forgotten = silent.accept()) {
+                forgotten.setSoTimeout(30_000);
+                assertThat(forgotten.getInputStream().read()).isNotNegative();
+                timeouts.incrementAndGet();
+                CompletableFuture<?> next = source.clusterId();
+
+                try (Socket fresh = silent.accept()) {
+                    assertThat(fresh.getInputStream().read()).isNotNegative();
+                    assertThat(List.of(stuck, next))
+                            .as("neither has waited for a timeout")
+                            .noneMatch(CompletableFuture::isDone);
+                }
+            }
+        }
+    }
 
     @Test
     void aQuestionAfterTheCloseFailsWithTheReasonAndOneBeforeItIsNeverLeftWithoutAnAnswer() throws Exception {
@@ -38,7 +76,7 @@ final class AdminSourceTest {
                     source.acls().acls().read())) {
                 assertThat(after)
                         .failsWithin(20, TimeUnit.SECONDS)
-                        .withThrowableOfType(java.util.concurrent.ExecutionException.class)
+                        .withThrowableOfType(ExecutionException.class)
                         .withCauseInstanceOf(SourceClosedException.class);
             }
             source.forget();
