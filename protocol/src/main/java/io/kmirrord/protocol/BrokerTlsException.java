@@ -4,8 +4,8 @@ package io.kmirrord.protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TLS failure that shows a running broker: its certificate is from a trusted authority but has expired, or it rejects ours. An ingress
- * in front of dead brokers fails otherwise, with a default certificate or a plaintext response.
+ * A TLS failure that shows a running broker: its certificate names its host or is an expired one of a trusted authority, or it rejects
+ * ours. An ingress in front of dead brokers fails otherwise, with a default certificate or a plaintext response.
  */
 public final class BrokerTlsException extends WireException {
     private static final long serialVersionUID = 1L;

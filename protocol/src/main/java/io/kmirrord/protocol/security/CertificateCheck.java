@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.protocol.security;
 
+import java.io.IOException;
 import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
@@ -10,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Checks certificates of brokers as the JDK does, and says in each refusal what is wrong with the certificate. */
@@ -21,8 +25,16 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     static final class Refused extends CertificateException {
         private static final long serialVersionUID = 1L;
 
-        Refused(String message, Throwable cause) {
+        private final boolean ofBroker;
+
+        private Refused(String message, Throwable cause, boolean ofBroker) {
             super(message, cause);
+            this.ofBroker = ofBroker;
+        }
+
+        /** Returns whether the certificate appears to be the broker's, and not the default one of an ingress. Grants no trust. */
+        boolean ofBroker() {
+            return ofBroker;
         }
     }
 
@@ -38,7 +50,25 @@ final class CertificateCheck extends X509ExtendedTrustManager {
         try {
             jdk.checkServerTrusted(chain, authType, engine);
         } catch (CertificateException e) {
-            throw new Refused(reason(chain, authType, engine.getPeerHost(), e), e);
+            // The JDK checks the dates only of a chain that leads to a trusted authority.
+            boolean ofBroker = root(e) instanceof CertificateExpiredException || namesPeer(chain[0], authType, engine);
+            throw new Refused(reason(chain, authType, engine.getPeerHost(), e), e, ofBroker);
+        }
+    }
+
+    /** The JDK has no public matcher of host names, but the name is all that it checks in a certificate that is its own trust anchor. */
+    private static boolean namesPeer(X509Certificate certificate, String authType, SSLEngine engine) {
+        try {
+            KeyStore anchor = KeyStore.getInstance("PKCS12");
+            anchor.load(null, null);
+            anchor.setCertificateEntry("peer", certificate);
+            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+            factory.init(anchor);
+            ((X509ExtendedTrustManager) factory.getTrustManagers()[0])
+                    .checkServerTrusted(new X509Certificate[] {certificate}, authType, engine);
+            return true;
+        } catch (GeneralSecurityException | IOException otherName) {
+            return false;
         }
     }
 
@@ -58,7 +88,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
             jdk.checkServerTrusted(chain, authType);
         } catch (CertificateException e) {
             return "its certificate was issued by " + chain[chain.length - 1].getIssuerX500Principal()
-                    + ", which this host does not trust (" + root(refusal)
+                    + ", which this host does not trust (" + root(refusal).getMessage()
                     + "). Add that authority's certificate to ssl.truststore.location";
         }
         return "its certificate is not for " + host + " but for " + names(chain[0])
@@ -70,12 +100,12 @@ final class CertificateCheck extends X509ExtendedTrustManager {
         return certificate.getSubjectX500Principal().getName();
     }
 
-    private static String root(Throwable error) {
+    private static Throwable root(Throwable error) {
         Throwable deepest = error;
         while (deepest.getCause() != null) {
             deepest = deepest.getCause();
         }
-        return String.valueOf(deepest.getMessage());
+        return deepest;
     }
 
     /** DNS names and addresses; the common name where there are none. */

@@ -9,7 +9,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
-import java.security.cert.CertificateExpiredException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
@@ -44,10 +43,7 @@ final class TlsFailures extends ChannelInboundHandlerAdapter {
         CertificateCheck.Refused refused = find(CertificateCheck.Refused.class, error);
         if (refused != null) {
             String message = "TLS with " + peer + " failed: " + refused.getMessage();
-            // The JDK checks the dates only of a chain that leads to a trusted authority.
-            return find(CertificateExpiredException.class, refused) == null
-                    ? unauthenticated(message, error)
-                    : new BrokerTlsException(message, error);
+            return refused.ofBroker() ? new BrokerTlsException(message, error) : unauthenticated(message, error);
         }
         if (find(NotSslRecordException.class, error) != null) {
             return unauthenticated(
