@@ -23,7 +23,7 @@ public record PruneReport(String verb, String mirror, List<Row> salvages) implem
         DELETED,
         /** Its daemon could not. */
         FAILED,
-        /** Its daemon did not answer in time. */
+        /** Its daemon did not answer in time, or its shortened response omits this salvage. */
         NO_ANSWER
     }
 

@@ -14,6 +14,7 @@ import io.kmirrord.cli.report.PruneReport;
 import io.kmirrord.cli.report.PruneReport.Result;
 import io.kmirrord.cli.report.PruneReport.Row;
 import io.kmirrord.cli.request.Parameter;
+import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.PruneOutcome;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -134,9 +135,24 @@ final class SalvagePruneCommand extends MirrorVerb {
                                 + "; the request is pending until "
                                 + Durations.utc(request.expiresMs()));
             }
-            return new Answer(
-                    Result.DELETED, PruneOutcome.of(outcome.get().details()).problems(), "");
+            return answer(outcome.get());
         });
+    }
+
+    /** A salvage that the outcome does not name was deleted only if the outcome names every failure. */
+    private Answer answer(RecordValue.Outcome outcome) {
+        Map<String, String> problems = PruneOutcome.of(outcome.details()).problems();
+        if (outcome.details().containsKey(RecordSize.OMITTED)) {
+            return new Answer(
+                    Result.NO_ANSWER,
+                    problems,
+                    "the daemon " + outcome.message()
+                            + ", and its response was too large to name every failure; run `mirrorctl salvage list "
+                            + mirror + "` to see which remain");
+        }
+        return outcome.done() || !problems.isEmpty()
+                ? new Answer(Result.DELETED, problems, "")
+                : new Answer(Result.FAILED, problems, outcome.message());
     }
 
     private PruneReport report(

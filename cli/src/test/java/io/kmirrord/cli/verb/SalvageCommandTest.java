@@ -12,6 +12,7 @@ import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -182,5 +183,25 @@ final class SalvageCommandTest {
                         .view()
                         .openRequests(DaemonRequest.SalvagePruneRequest.class, 2, FakeCluster.NOW_MS + 599_999))
                 .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFailureThatTheOutcomeDoesNotNameIsNotDeleted(boolean shortened) {
+        Map<String, String> details = shortened
+                ? Map.of("orders-0/17-7-1", "read-only", "users-0/17-7-3", "x".repeat(RecordSize.MAX_BYTES))
+                : Map.of();
+        cluster.state.react(record -> record.key() instanceof RecordKey.Request key && record.value() != null
+                ? List.of(RecordSize.fitted(new StateRecord(
+                        new RecordKey.RequestOutcome(key.mirror(), key.requestId()),
+                        new RecordValue.Outcome(false, "deleted 0 of 2 salvages", 1, FakeCluster.NOW_MS, details))))
+                : List.of());
+        assertThat(cluster.run("salvage", "prune", "west", "orders-0/17-7-1", "users-0/17-7-3"))
+                .satisfies(run -> {
+                    assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
+                    assertThat(run.out())
+                            .contains(shortened ? "FAILED 1, NO_ANSWER 1" : "FAILED 2")
+                            .doesNotContain("DELETED");
+                });
     }
 }
