@@ -15,6 +15,7 @@ import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatWriter;
 import io.kmirrord.daemon.coordinator.heartbeat.HoldWatch;
 import io.kmirrord.daemon.coordinator.job.AdminDestination;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
+import io.kmirrord.daemon.coordinator.job.LeaderTransactions;
 import io.kmirrord.daemon.coordinator.watch.DiskWatch;
 import io.kmirrord.daemon.monitoring.metrics.DaemonSnapshot;
 import io.kmirrord.daemon.partition.Engine;
@@ -90,6 +91,7 @@ final class Coordination implements AutoCloseable {
     private final ControllerCalls controller;
     private final MirrorCoordinator mirrors;
     private final DiskWatch disks;
+    private final AdminDestination destination;
     private final Admin admin;
     private final ProducerIdDrain drain;
     private final ClusterConfigs configs;
@@ -119,6 +121,8 @@ final class Coordination implements AutoCloseable {
         probes = StateClients.plainWriter(impatient, topic);
         admin = RoutedClients.admin(config.destination().client());
         drain = new ProducerIdDrain(config.destination().client());
+        destination = new AdminDestination(
+                admin, drain, new LeaderTransactions(admin, config.destination().client()));
         stateTopic = config.destination().stateTopic();
         Supplier<CompletableFuture<Admin>> shared = () -> CompletableFuture.completedFuture(admin);
         configs = new DestinationConfigs(new AdminConfigs(shared), stateTopic);
@@ -133,7 +137,7 @@ final class Coordination implements AutoCloseable {
                 probes,
                 controller,
                 sources,
-                new AdminDestination(admin, drain),
+                destination,
                 groups,
                 shares,
                 configs,
@@ -247,7 +251,7 @@ final class Coordination implements AutoCloseable {
 
     /** Lists the topics of this cluster. Thread-safe. */
     CompletableFuture<Set<UUID>> topicIds() {
-        return new AdminDestination(admin, drain).topicNames().thenApply(Map::keySet);
+        return destination.topicNames().thenApply(Map::keySet);
     }
 
     /** Name of this host, for operators. */

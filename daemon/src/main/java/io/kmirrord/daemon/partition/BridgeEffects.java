@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Effects that the local bridge carries out. Thread-safe. */
@@ -51,13 +52,19 @@ final class BridgeEffects {
         this.bridge = bridge;
     }
 
+    /** Includes the whole leader epoch history, which can fill the bridge's output if many partitions request it. */
     CompletableFuture<Response.PartitionDescription> describe(TopicIdPartition id) {
+        return BridgeReads.retried(() -> bridge.send(new Request.Describe(List.of(id)), Response.Description.class))
+                .thenApply(description -> led(id, description));
+    }
+
+    /** See {@link Request.DescribeLight}. */
+    CompletableFuture<Response.PartitionDescription> describeLight(TopicIdPartition id) {
         return description(id).thenApply(description -> led(id, description));
     }
 
-    /** After a restart, all partitions request theirs concurrently, and long epoch histories fill the bridge's output. */
     private CompletableFuture<Response.Description> description(TopicIdPartition id) {
-        return BridgeReads.retried(() -> bridge.send(new Request.Describe(List.of(id)), Response.Description.class));
+        return BridgeReads.describeLight(bridge, List.of(id));
     }
 
     /** Returns the partition's cleaner limit; {@link Long#MAX_VALUE} if it has none. */
@@ -156,7 +163,7 @@ final class BridgeEffects {
                 })
                 .exceptionallyCompose(problem -> Problems.unwrap(problem) instanceof BridgeException rejected
                                 && Frames.isUnknown(request, rejected)
-                        ? describe(partition.bridgeId()).thenApply(log -> assumedCompaction(log, offset, content))
+                        ? describeLight(partition.bridgeId()).thenApply(log -> assumedCompaction(log, offset, content))
                         : CompletableFuture.failedFuture(problem));
     }
 
@@ -201,7 +208,7 @@ final class BridgeEffects {
         return bridge.send(request, Response.Cut.class);
     }
 
-    CompletableFuture<Event> restartAt(MirrorPartition partition, Effect.RestartAt effect) {
+    CompletableFuture<Event> restartAt(MirrorPartition partition, Effect.RestartAt effect, Cancellation cancellation) {
         Request request = new Request.RestartAt(
                 partition.ref(effect.id()),
                 partition.bridgeId(),
@@ -209,13 +216,35 @@ final class BridgeEffects {
                 effect.offset(),
                 effect.savedTo(),
                 WAIT_MS);
-        return unlessSuperseded(bridge.send(request, Response.Cut.class)
-                .thenApply(cut -> new Event.CutDone(effect.id(), cut.logEndOffset())));
+        return unlessSuperseded(
+                whileFollowersTruncate(partition, cancellation, () -> bridge.send(request, Response.Cut.class))
+                        .thenApply(cut -> new Event.CutDone(effect.id(), cut.logEndOffset())));
     }
 
-    CompletableFuture<Event> awaitBarrier(MirrorPartition partition, Effect.AwaitBarrier effect) {
-        return unlessSuperseded(
-                await(partition, effect.id(), -1).thenApply(awaited -> new Event.BarrierReached(effect.id())));
+    CompletableFuture<Event> awaitBarrier(
+            MirrorPartition partition, Effect.AwaitBarrier effect, Cancellation cancellation) {
+        return unlessSuperseded(whileFollowersTruncate(partition, cancellation, () -> await(partition, effect.id(), -1))
+                .thenApply(awaited -> new Event.BarrierReached(effect.id())));
+    }
+
+    /**
+     * Repeats a wait that timed out for an in-sync follower, which may be scanning a segment. Kafka limits this wait: it removes a follower
+     * whose log end differs from the ISR after {@code replica.lag.time.max.ms}.
+     */
+    private <R> CompletableFuture<R> whileFollowersTruncate(
+            MirrorPartition partition, Cancellation cancellation, Supplier<CompletableFuture<R>> wait) {
+        return wait.get()
+                .exceptionallyCompose(problem -> BridgeReads.isRejection(problem, ErrorCode.TIMEOUT)
+                        ? describeLight(partition.bridgeId())
+                                .thenCompose(log -> hasTruncatingFollower(log) && !cancellation.isCancelled()
+                                        ? whileFollowersTruncate(partition, cancellation, wait)
+                                        : CompletableFuture.failedFuture(problem))
+                        : CompletableFuture.failedFuture(problem));
+    }
+
+    private static boolean hasTruncatingFollower(Response.PartitionDescription log) {
+        return log.replicas().stream()
+                .anyMatch(replica -> replica.inSync() && replica.logEndOffset() != log.logEndOffset());
     }
 
     private CompletableFuture<Response.Awaited> await(MirrorPartition partition, EffectId id, long highWatermark) {
@@ -232,7 +261,7 @@ final class BridgeEffects {
             return boundary(fence, partition, id, log)
                     .map(CompletableFuture::completedFuture)
                     .orElseGet(() -> await(partition, id, log.logEndOffset())
-                            .thenCompose(awaited -> describe(partition.bridgeId()))
+                            .thenCompose(awaited -> describeLight(partition.bridgeId()))
                             .thenApply(
                                     now -> boundary(fence, partition, id, now).orElseGet(() -> reached(id, now))));
         });
@@ -295,7 +324,7 @@ final class BridgeEffects {
 
     /** The mark of this stop that the log ends with already: who put it died before it was recorded. */
     private CompletableFuture<Optional<Long>> markOf(MirrorPartition partition, EffectId id) {
-        return describe(partition.bridgeId())
+        return describeLight(partition.bridgeId())
                 .thenCompose(log -> log.logEndOffset() == log.logStartOffset()
                         ? CompletableFuture.completedFuture(Optional.empty())
                         : readIfLocal(partition, log.logEndOffset() - 1, LAST_BATCH_BYTES)

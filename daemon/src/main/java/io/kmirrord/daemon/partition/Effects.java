@@ -9,6 +9,7 @@ import io.kmirrord.statemachine.FencePhase;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,19 +50,49 @@ final class Effects {
     }
 
     /**
-     * Carries out an effect.
+     * Carries out an effect. A cancelled one removes nothing unless its request has been sent, as if the daemon had been killed
+     * before it (I8).
      *
      * @return its answer, empty for an effect without one; fails with {@link EffectFailure} or whatever the bridge, the
      *     source or the state topic failed with. Completes on any thread
      */
-    CompletableFuture<Optional<Event>> run(MirrorPartition partition, Effect effect) {
+    CompletableFuture<Optional<Event>> run(MirrorPartition partition, Effect effect, Cancellation cancellation) {
         if (effect instanceof Effect.AnnounceState announce) {
             states.announce(partition, announce);
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        return effect instanceof Effect.PersistState persist
-                ? states.persist(partition, persist)
-                : answered(partition, effect).thenApply(Optional::of);
+        if (effect instanceof Effect.PersistState persist) {
+            return states.persist(partition, persist);
+        }
+        if (cancellation.isCancelled() && (onlyReads(effect) || removes(effect))) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        CompletableFuture<Optional<Event>> result = answered(partition, effect, cancellation)
+                .thenApply(Optional::of)
+                .exceptionallyCompose(problem ->
+                        cancellation.isCancelled() && Problems.unwrap(problem) instanceof CancellationException
+                                ? CompletableFuture.completedFuture(Optional.empty())
+                                : CompletableFuture.failedFuture(problem));
+        if (onlyReads(effect)) {
+            cancellation.onCancel(() -> result.complete(Optional.empty()));
+        } else if (effect instanceof Effect.Truncate) {
+            cancellation.onCancel(() -> truncations.withdraw(partition));
+        }
+        return result;
+    }
+
+    /** These change neither cluster, and can take long: they read a whole log, or wait for a source that is lost. */
+    private static boolean onlyReads(Effect effect) {
+        return effect instanceof Effect.MeasureCut
+                || effect instanceof Effect.Salvage
+                || effect instanceof Effect.ReadSourcePosition
+                || effect instanceof Effect.AskSourceEpoch
+                || effect instanceof Effect.CompareTail;
+    }
+
+    private static boolean removes(Effect effect) {
+        return (effect instanceof Effect.Truncate truncate && truncate.offset() < truncate.savedTo())
+                || (effect instanceof Effect.RestartAt restart && restart.savedTo() > 0);
     }
 
     /** Hastens the paced effect of a partition, if any, because a stop waits for it. */
@@ -96,7 +127,7 @@ final class Effects {
         return source.tombstonesLastMs(partition);
     }
 
-    private CompletableFuture<Event> answered(MirrorPartition partition, Effect effect) {
+    private CompletableFuture<Event> answered(MirrorPartition partition, Effect effect, Cancellation cancellation) {
         if (effect instanceof Effect.ReadSourcePosition it) {
             return source.position(partition, it);
         }
@@ -122,7 +153,7 @@ final class Effects {
                     .thenCompose(settled -> controller.openPartition(partition, it));
         }
         if (effect instanceof Effect.MeasureCut it) {
-            return salvage.measure(partition, it.fromOffset())
+            return salvage.measure(partition, it.fromOffset(), cancellation)
                     .thenCompose(content -> local.compaction(partition, it.fromOffset(), content)
                             .thenCombine(
                                     source.nextEpoch(partition, it.fromOffset()),
@@ -131,16 +162,16 @@ final class Effects {
         }
         if (effect instanceof Effect.Salvage it) {
             return source.clusterId(partition)
-                    .thenCompose(cluster -> salvage.save(partition, it, cluster.orElse(null)))
+                    .thenCompose(cluster -> salvage.save(partition, it, cluster.orElse(null), cancellation))
                     .thenApply(saved -> {
                         LOG.warn("{}: salvaged {} bytes before truncation", partition, saved.bytes());
                         return new Event.Salvaged(it.id(), saved.end(), saved.records(), saved.bytes());
                     });
         }
-        return onLog(partition, effect);
+        return onLog(partition, effect, cancellation);
     }
 
-    private CompletableFuture<Event> onLog(MirrorPartition partition, Effect effect) {
+    private CompletableFuture<Event> onLog(MirrorPartition partition, Effect effect, Cancellation cancellation) {
         if (effect instanceof Effect.DescribeLog it) {
             return local.describeLog(partition, it);
         }
@@ -148,10 +179,10 @@ final class Effects {
             return truncations.truncate(partition, it);
         }
         if (effect instanceof Effect.RestartAt it) {
-            return local.restartAt(partition, it);
+            return local.restartAt(partition, it, cancellation);
         }
         if (effect instanceof Effect.AwaitBarrier it) {
-            return local.awaitBarrier(partition, it);
+            return local.awaitBarrier(partition, it, cancellation);
         }
         if (effect instanceof Effect.AwaitHighWatermark it) {
             return local.awaitHighWatermark(partition, it);

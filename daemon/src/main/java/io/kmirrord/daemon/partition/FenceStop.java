@@ -46,7 +46,8 @@ public final class FenceStop {
     }
 
     private Optional<String> steps(MirrorPartition partition, Fence fence, long offsetGap) {
-        Response.PartitionDescription log = local.describe(partition.bridgeId()).join();
+        Response.PartitionDescription log =
+                local.describeLight(partition.bridgeId()).join();
         if (fence.phaseOf(partition.id().partition()) == Phase.PREPARING
                 && !log.openTransactions().isEmpty()) {
             // Only the state topic knows whether a truncation has happened, so these may belong to this cluster's

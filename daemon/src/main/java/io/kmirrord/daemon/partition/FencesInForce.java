@@ -2,9 +2,9 @@
 package io.kmirrord.daemon.partition;
 
 import io.kmirrord.bridge.client.BridgeClient;
-import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
+import io.kmirrord.daemon.source.ChunkedDescribe;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -49,9 +49,8 @@ final class FencesInForce {
 
     private void ask(TopicIdPartition partition) {
         // A name keeps the answer small: without one it has every fence.
-        CompletableFuture<Response.Description> unused = bridge.send(
-                        new Request.Describe(List.of(partition)), Response.Description.class)
-                .whenComplete(this::answered);
+        CompletableFuture<Response.Description> unused =
+                ChunkedDescribe.withoutEpochs(bridge, List.of(partition)).whenComplete(this::answered);
     }
 
     private void answered(Response.@Nullable Description description, @Nullable Throwable problem) {

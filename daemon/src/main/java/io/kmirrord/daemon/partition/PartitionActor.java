@@ -72,6 +72,10 @@ final class PartitionActor {
     private final EffectQueue line;
     private final Reauthentication reauthentication;
     private PartitionState state;
+
+    /** Of the effect that started last. */
+    private Cancellation cancellation = new Cancellation();
+
     private @Nullable CopyRunner copy;
     /** Completes when the copy before this one appends no more. */
     private CompletableFuture<Void> copyStopped = CompletableFuture.completedFuture(null);
@@ -168,8 +172,18 @@ final class PartitionActor {
             // What was requested under the leadership before must not go on beside what this one asks for.
             close();
         }
+        cancelIfOvertaken(line.underWay());
         line.add(state, step.effects());
         expediteIfStopping();
+    }
+
+    /** The machine ignores the result of an effect from before the stop. */
+    private void cancelIfOvertaken(@Nullable Effect effect) {
+        if (effect != null
+                && state instanceof PartitionState.Stopping stopping
+                && !effect.id().equals(stopping.core().effectId())) {
+            cancellation.cancel();
+        }
     }
 
     private void expediteIfStopping() {
@@ -209,6 +223,8 @@ final class PartitionActor {
 
     private CompletableFuture<Optional<Event>> run(Effect effect) {
         LOG.debug("{} {}", partition, effect);
+        cancellation = new Cancellation();
+        cancelIfOvertaken(effect);
         if (effect instanceof Effect.StartFetcher start) {
             return start(start);
         }
@@ -233,7 +249,7 @@ final class PartitionActor {
             metrics.gap(partition.id().mirror(), unused.without(gap.toOffset()) - unused.without(gap.fromOffset()));
             return done();
         }
-        CompletableFuture<Optional<Event>> result = effects.run(partition, effect);
+        CompletableFuture<Optional<Event>> result = effects.run(partition, effect, cancellation);
         expediteIfStopping();
         return result;
     }
@@ -441,6 +457,7 @@ final class PartitionActor {
     /** Ends without a word: the partition is not led here any more, or the daemon ends. */
     void close() {
         line.abandon();
+        cancellation.cancel();
         reauthentication.abandon();
         effects.withdraw(partition);
         // Nobody waits for the last appends: what follows waits for copyStopped.

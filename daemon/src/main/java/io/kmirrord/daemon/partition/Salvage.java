@@ -54,6 +54,12 @@ final class Salvage {
     /** Until they are salvaged. A retry after a failed check finds its totals here. */
     private final Map<MirrorPartition, MeasuredTail> measured = new ConcurrentHashMap<>();
 
+    private record Attempt(MirrorPartition partition, int leaderEpoch, long from) {}
+
+    /** How far a salvage without a measurement had read when it failed. Its retry reads nothing until that much is free. */
+    private final Map<Attempt, Long> leastBytes = new ConcurrentHashMap<>();
+
+    private final Lock largeSalvage = new ReentrantLock(true);
     private final MeasuredTail.Budget budget = new MeasuredTail.Budget();
     private final SalvageStore store;
     private final Consumer<SalvageManifest> saved;
@@ -74,24 +80,26 @@ final class Salvage {
     }
 
     /** Reads what a cut removes. */
-    CompletableFuture<CutContent> measure(MirrorPartition partition, long from) {
+    CompletableFuture<CutContent> measure(MirrorPartition partition, long from, Cancellation cancellation) {
         return CompletableFuture.supplyAsync(
                 () -> {
+                    cancellation.check();
                     Response.PartitionDescription log = describe(partition);
                     MeasuredTail known = measured.get(partition);
                     return known != null && known.describes(from, log)
                             ? known.content()
-                            : measure(partition, from, log);
+                            : measure(partition, from, log, cancellation);
                 },
                 io);
     }
 
-    private CutContent measure(MirrorPartition partition, long from, Response.PartitionDescription log) {
+    private CutContent measure(
+            MirrorPartition partition, long from, Response.PartitionDescription log, Cancellation cancellation) {
         forget(partition);
         MeasuredTail tail = new MeasuredTail(store, budget, partition, from, log);
         boolean kept = false;
         try {
-            kept = read(partition, from, tail::add) == log.logEndOffset()
+            kept = read(partition, from, cancellation, tail::add) == log.logEndOffset()
                     && tail.isLarge()
                     && measured.putIfAbsent(partition, tail) == null;
         } finally {
@@ -100,6 +108,7 @@ final class Salvage {
             }
         }
         if (kept) {
+            cancellation.onCancel(() -> io.execute(tail::discardDraft));
             CompletableFuture.delayedExecutor(DRAFT_MINUTES, TimeUnit.MINUTES, io)
                     .execute(tail::discardDraft);
             CompletableFuture.delayedExecutor(MEASUREMENT_HOURS, TimeUnit.HOURS, io)
@@ -116,7 +125,7 @@ final class Salvage {
     }
 
     private Response.PartitionDescription describe(MirrorPartition partition) {
-        return local.describe(partition.bridgeId()).join();
+        return local.describeLight(partition.bridgeId()).join();
     }
 
     /**
@@ -131,20 +140,24 @@ final class Salvage {
      *
      * @return fails with {@link EffectFailure} SALVAGE_FAILED, and then nothing of it stays on the disk
      */
-    CompletableFuture<Saved> save(MirrorPartition partition, Effect.Salvage effect, @Nullable String sourceClusterId) {
+    CompletableFuture<Saved> save(
+            MirrorPartition partition,
+            Effect.Salvage effect,
+            @Nullable String sourceClusterId,
+            Cancellation cancellation) {
         SalvageSubject subject = new SalvageSubject(
                 partition.id(), partition.topic(), effect.id(), effect.reason(), sourceClusterId, effect.fromOffset());
         return CompletableFuture.supplyAsync(
                 () -> {
-                    Saved result = sealMeasured(partition, subject)
-                            .orElseGet(() -> readAndSeal(partition, subject, effect.bytes()));
+                    Saved result = sealMeasured(partition, subject, cancellation)
+                            .orElseGet(() -> inTurn(partition, subject, effect.bytes(), cancellation));
                     forget(partition);
                     return result;
                 },
                 io);
     }
 
-    private Optional<Saved> sealMeasured(MirrorPartition partition, SalvageSubject subject) {
+    private Optional<Saved> sealMeasured(MirrorPartition partition, SalvageSubject subject, Cancellation cancellation) {
         MeasuredTail tail = measured.get(partition);
         if (tail == null) {
             return Optional.empty();
@@ -154,6 +167,7 @@ final class Salvage {
             if (draft == null) {
                 return Optional.empty();
             }
+            cancellation.check();
             draft.assign(subject);
             return Optional.of(seal(draft, log.logEndOffset()));
         } catch (IOException e) {
@@ -161,12 +175,37 @@ final class Salvage {
         }
     }
 
-    private Saved readAndSeal(MirrorPartition partition, SalvageSubject subject, long bytes) {
+    /** Large salvages that each fit, but not together, would otherwise all fail near their end, in every attempt. */
+    private Saved inTurn(MirrorPartition partition, SalvageSubject subject, long bytes, Cancellation cancellation) {
+        if (bytes < READ_BYTES) {
+            return readAndSeal(partition, subject, bytes, cancellation);
+        }
+        largeSalvage.lock();
+        try {
+            return readAndSeal(partition, subject, bytes, cancellation);
+        } finally {
+            largeSalvage.unlock();
+        }
+    }
+
+    private Saved readAndSeal(
+            MirrorPartition partition, SalvageSubject subject, long bytes, Cancellation cancellation) {
+        cancellation.check();
+        Attempt attempt = new Attempt(partition, subject.effect().leaderEpoch(), subject.fromOffset());
         CutContent content = new CutContent();
-        try (SalvageDraft draft = open(subject, bytes)) {
+        try (SalvageDraft draft = open(subject, bytes > 0 ? bytes : leastBytes.getOrDefault(attempt, 0L))) {
             long end = read(
-                    partition, subject.fromOffset(), (records, headers) -> append(draft, content, records, headers));
+                    partition,
+                    subject.fromOffset(),
+                    cancellation,
+                    (records, headers) -> append(draft, content, records, headers));
             return seal(draft, end);
+        } catch (CompletionException e) {
+            if (bytes == 0 && content.bytes() >= READ_BYTES && leastBytes.put(attempt, content.bytes()) == null) {
+                CompletableFuture.delayedExecutor(MEASUREMENT_HOURS, TimeUnit.HOURS, io)
+                        .execute(() -> leastBytes.remove(attempt));
+            }
+            throw e;
         }
     }
 
@@ -185,14 +224,21 @@ final class Salvage {
     }
 
     /** Passes on the log from an offset, part by part. Returns its end offset. */
-    private long read(MirrorPartition partition, long from, BiConsumer<Response.Records, List<BatchHeader>> parts) {
+    private long read(
+            MirrorPartition partition,
+            long from,
+            Cancellation cancellation,
+            BiConsumer<Response.Records, List<BatchHeader>> parts) {
         long next = from;
         while (true) {
             long offset = next;
             reading.lock();
             try {
+                cancellation.check();
                 Response.Records records = BridgeReads.retried(() -> local.read(partition, offset, READ_BYTES))
                         .join();
+                // After a cancellation, the log may already have the batches of the stop.
+                cancellation.check();
                 List<BatchHeader> headers = headers(records);
                 next = nextOffset(partition, records, headers, next);
                 parts.accept(records, headers);

@@ -269,7 +269,7 @@ final class SourceEffects {
     }
 
     private CompletableFuture<LastBatch> compareBelow(MirrorPartition partition, long offset) {
-        return local.describe(partition.bridgeId()).thenCompose(log -> {
+        return local.describeLight(partition.bridgeId()).thenCompose(log -> {
             long end = Math.min(offset, log.logEndOffset());
             return end <= log.logStartOffset()
                     ? CompletableFuture.completedFuture(new LastBatch(Tail.ABSENT, null, -1))

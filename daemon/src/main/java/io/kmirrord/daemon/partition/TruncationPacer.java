@@ -195,7 +195,7 @@ final class TruncationPacer {
     private void awaitFollowers(MirrorPartition partition) {
         long startNanos = System.nanoTime();
         try {
-            while (isAheadOfAFollower(local.describe(partition.bridgeId()).join())) {
+            while (isAheadOfAFollower(local.describeLight(partition.bridgeId()).join())) {
                 LockSupport.parkNanos(Math.min(MAX_POLL_NANOS, MIN_POLL_NANOS + (System.nanoTime() - startNanos) / 4));
             }
         } catch (CompletionException e) {

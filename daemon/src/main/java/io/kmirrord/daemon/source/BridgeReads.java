@@ -1,9 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.source;
 
+import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
+import io.kmirrord.bridge.wire.Frames;
+import io.kmirrord.bridge.wire.Request;
+import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.bridge.wire.TopicIdPartition;
 import io.kmirrord.statetopic.kafka.Problems;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -32,7 +38,19 @@ public final class BridgeReads {
                                 : CompletableFuture.failedFuture(problem));
     }
 
-    static boolean isRejection(Throwable problem, ErrorCode code) {
+    /** Sends DESCRIBE_LIGHT, or DESCRIBE to a bridge before 0.6.0. */
+    public static CompletableFuture<Response.Description> describeLight(
+            BridgeClient bridge, List<TopicIdPartition> partitions) {
+        Request light = new Request.DescribeLight(partitions);
+        return retried(() -> bridge.send(light, Response.Description.class)
+                .exceptionallyCompose(problem -> Problems.unwrap(problem) instanceof BridgeException rejected
+                                && Frames.isUnknown(light, rejected)
+                        ? bridge.send(new Request.Describe(partitions), Response.Description.class)
+                        : CompletableFuture.failedFuture(problem)));
+    }
+
+    /** Returns whether a failure is the bridge's rejection with a code. */
+    public static boolean isRejection(Throwable problem, ErrorCode code) {
         return Problems.unwrap(problem) instanceof BridgeException rejection && rejection.code() == code;
     }
 }

@@ -4,7 +4,6 @@ package io.kmirrord.daemon.source;
 import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Fence;
-import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
 import java.util.ArrayList;
@@ -16,8 +15,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Describes many partitions, one chunk after the other. The bridge sends each log's whole leader epoch history, so a single response
- * could exceed its frame size.
+ * Describes many partitions, one chunk after the other. A bridge before 0.6.0 sends each log's whole leader epoch history, so a
+ * single response could exceed its frame size.
  */
 public final class ChunkedDescribe {
     private static final int MOST_PARTITIONS = 500;
@@ -38,7 +37,7 @@ public final class ChunkedDescribe {
     /**
      * Returns the description without leader epoch histories. Thread-safe; does not block.
      *
-     * @return fails if any chunk does; with FRAME_TOO_LARGE only if a single partition exceeds the frame size
+     * @return fails if any chunk does. Of a partition that exceeds the frame size by itself, it has only the fence
      */
     public static CompletableFuture<Response.Description> withoutEpochs(
             BridgeClient bridge, List<TopicIdPartition> partitions) {
@@ -47,15 +46,24 @@ public final class ChunkedDescribe {
 
     private CompletableFuture<Response.Description> describe(List<TopicIdPartition> remaining, int most) {
         List<TopicIdPartition> chunk = remaining.subList(0, Math.min(most, remaining.size()));
-        return BridgeReads.retried(() -> bridge.send(new Request.Describe(chunk), Response.Description.class))
+        return BridgeReads.describeLight(bridge, chunk)
                 .thenApply(Optional::of)
-                .exceptionallyCompose(
-                        problem -> chunk.size() > 1 && BridgeReads.isRejection(problem, ErrorCode.FRAME_TOO_LARGE)
-                                ? CompletableFuture.completedFuture(Optional.empty())
-                                : CompletableFuture.failedFuture(problem))
+                .exceptionallyCompose(problem -> BridgeReads.isRejection(problem, ErrorCode.FRAME_TOO_LARGE)
+                        ? tooLarge(chunk)
+                        : CompletableFuture.failedFuture(problem))
                 .thenCompose(response -> response.isPresent()
                         ? take(response.get(), remaining, chunk.size())
                         : describe(remaining, Math.max(1, chunk.size() / SHRINK_FACTOR)));
+    }
+
+    /** Returns nothing if the chunk can be divided. A single partition reports the failure when its own effects describe it. */
+    private CompletableFuture<Optional<Response.Description>> tooLarge(List<TopicIdPartition> chunk) {
+        if (chunk.size() > 1) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        // A partition that does not exist brings only its topic's fence.
+        TopicIdPartition absent = new TopicIdPartition(chunk.get(0).topicId(), Integer.MAX_VALUE);
+        return BridgeReads.describeLight(bridge, List.of(absent)).thenApply(Optional::of);
     }
 
     private CompletableFuture<Response.Description> take(

@@ -99,6 +99,9 @@ public final class FakeBridge implements BridgeClient {
         if (request instanceof Request.SetLogStart start) {
             return log(start.partition()).logStart(start.offset());
         }
+        if (request instanceof Request.DescribeLight light) {
+            return ordinary(new Request.Describe(light.partitions()));
+        }
         if (request instanceof Request.Describe describe) {
             return new Response.Description(
                     1,

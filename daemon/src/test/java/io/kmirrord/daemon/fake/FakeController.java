@@ -47,7 +47,7 @@ public final class FakeController {
 
     /** A rule for {@link FakeBridge}. */
     public synchronized @Nullable Object answer(Request request) {
-        if (request instanceof Request.Describe) {
+        if (request instanceof Request.Describe || request instanceof Request.DescribeLight) {
             return new Response.Description(100, Map.copyOf(fences), List.of());
         }
         if (request instanceof Request.CheckControllers) {

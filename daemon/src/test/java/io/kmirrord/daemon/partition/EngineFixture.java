@@ -52,6 +52,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
@@ -207,6 +208,12 @@ final class EngineFixture implements EngineMetrics, AutoCloseable {
     void led(int leaderEpoch) {
         bridge.log(NAME).leaderEpoch(leaderEpoch);
         node.post(() -> engine.leaderships(List.of(new LocalLeadership(NAME, "orders", leaderEpoch))));
+    }
+
+    void led(int leaderEpoch, int partitions) {
+        node.post(() -> engine.leaderships(IntStream.range(0, partitions)
+                .mapToObj(index -> new LocalLeadership(new TopicIdPartition(ID, index), "orders", leaderEpoch))
+                .toList()));
     }
 
     Optional<Recorded> state() {

@@ -46,9 +46,9 @@ final class FencesInForceTest {
         assertThat(first).isCompleted();
         assertThat(bridge.requests())
                 .containsExactly(
-                        new Request.Describe(List.of(FIRST)),
-                        new Request.Describe(List.of(FIRST)),
-                        new Request.Describe(List.of(SECOND)));
+                        new Request.DescribeLight(List.of(FIRST)),
+                        new Request.DescribeLight(List.of(FIRST)),
+                        new Request.DescribeLight(List.of(SECOND)));
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statetopic.export.SalvageManifest;
+import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
@@ -25,10 +26,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -54,7 +57,8 @@ final class LargeSalvageTest {
     private Salvage salvage;
 
     LargeSalvageTest(@TempDir Path dir) {
-        store = new SalvageStore(dir, new SalvageStore.Owner(1, "host-1"), folder -> free.get(), () -> 7);
+        store = new SalvageStore(
+                dir, new SalvageStore.Owner(1, "host-1"), folder -> free.get() - bytesIn(dir.toFile()), () -> 7);
         salvage = new Salvage(store, manifest -> {}, new BridgeEffects(bridge), pool);
         bridge.rule(request -> request instanceof Request.Read read ? serve(read) : null);
         for (int batch = 0; batch < 4; batch++) {
@@ -69,6 +73,14 @@ final class LargeSalvageTest {
 
     private static MirrorPartition partition(int index) {
         return new MirrorPartition(new PartitionId("west", new UUID(1, 2), index), "orders");
+    }
+
+    /** Counts only the records, and tolerates files that another thread removes. */
+    private static long bytesIn(File file) {
+        File[] children = file.listFiles();
+        return children == null
+                ? (file.length() < 10_000 ? 0 : file.length())
+                : Stream.of(children).mapToLong(LargeSalvageTest::bytesIn).sum();
     }
 
     private void append() {
@@ -91,11 +103,15 @@ final class LargeSalvageTest {
 
     private CompletableFuture<Salvage.Saved> save(MirrorPartition partition, long bytes) {
         return salvage.save(
-                partition, new Effect.Salvage(new EffectId(17, 1, 7), 0, bytes, SalvageReason.FULL_COPY), "a");
+                partition,
+                new Effect.Salvage(new EffectId(17, 1, 7), 0, bytes, SalvageReason.FULL_COPY),
+                "a",
+                new Cancellation());
     }
 
     private CompletableFuture<Salvage.Saved> measureAndSave(MirrorPartition partition) {
-        return salvage.measure(partition, 0).thenCompose(content -> save(partition, content.bytes()));
+        return salvage.measure(partition, 0, new Cancellation())
+                .thenCompose(content -> save(partition, content.bytes()));
     }
 
     private void assertOnlyWholeSalvages(int count) throws IOException {
@@ -163,7 +179,9 @@ final class LargeSalvageTest {
         bridge.rule(request -> request instanceof Request.Read read
                 ? read.offset() == 3 ? new BridgeException(ErrorCode.STORAGE_ERROR, "bad disk") : serve(read)
                 : null);
-        assertThatThrownBy(() -> salvage.measure(PARTITION, 0).join()).hasMessageContaining("bad disk");
+        assertThatThrownBy(
+                        () -> salvage.measure(PARTITION, 0, new Cancellation()).join())
+                .hasMessageContaining("bad disk");
         assertThatThrownBy(() -> save(PARTITION, 0).join()).hasMessageContaining("bad disk");
         assertOnlyWholeSalvages(0);
     }
@@ -187,7 +205,8 @@ final class LargeSalvageTest {
     @ParameterizedTest
     @ValueSource(strings = {"appended", "replaced under another leader", "measured from another offset"})
     void aDraftOfOtherRecordsIsNotSealed(String change) throws IOException {
-        salvage.measure(PARTITION, change.startsWith("measured") ? 1 : 0).join();
+        salvage.measure(PARTITION, change.startsWith("measured") ? 1 : 0, new Cancellation())
+                .join();
         if (change.startsWith("replaced")) {
             log.remove(3);
             bridge.log(PARTITION.bridgeId()).leaderEpoch(3);
@@ -201,8 +220,54 @@ final class LargeSalvageTest {
 
     @Test
     void aLogThatHasGrownIsMeasuredAgain() {
-        salvage.measure(PARTITION, 0).join();
+        salvage.measure(PARTITION, 0, new Cancellation()).join();
         append();
-        assertThat(salvage.measure(PARTITION, 0).join().bytes()).isEqualTo(size());
+        assertThat(salvage.measure(PARTITION, 0, new Cancellation()).join().bytes())
+                .isEqualTo(size());
+    }
+
+    @Test
+    void ofSalvagesThatDoNotFitTogetherOnlyThoseThatFitAreRead() throws IOException {
+        free.set(RESERVE + 2L * size());
+        List<CompletableFuture<Boolean>> saved = IntStream.range(0, 8)
+                .mapToObj(index -> save(partition(index), size()).handle((result, problem) -> problem == null))
+                .toList();
+        assertThat(saved.stream().filter(CompletableFuture::join)).hasSize(2);
+        assertOnlyWholeSalvages(2);
+        assertThat(bytesRead).hasValue(2L * size());
+    }
+
+    @Test
+    void anUnmeasuredSalvageIsNotReadAgainUntilThereIsMoreSpace() throws IOException {
+        free.set(RESERVE + size() - 1);
+        for (int attempt = 1; attempt <= 5; attempt++) {
+            assertThatThrownBy(() -> save(PARTITION, 0).join()).hasMessageContaining("for the records");
+        }
+        assertThat(bytesRead).hasValue(size());
+        free.incrementAndGet();
+        save(PARTITION, 0).join();
+        assertOnlyWholeSalvages(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCancellationEndsTheReadsAndLeavesNoFile(boolean measures) throws IOException {
+        Cancellation cancellation = new Cancellation();
+        bridge.rule(request -> {
+            if (request instanceof Request.Read read && read.offset() == 2) {
+                cancellation.cancel();
+            }
+            return request instanceof Request.Read read ? serve(read) : null;
+        });
+        CompletableFuture<?> result = measures
+                ? salvage.measure(PARTITION, 0, cancellation)
+                : salvage.save(
+                        PARTITION,
+                        new Effect.Salvage(new EffectId(17, 1, 7), 0, size(), SalvageReason.FULL_COPY),
+                        "a",
+                        cancellation);
+        assertThatThrownBy(result::join).hasCauseInstanceOf(CancellationException.class);
+        assertThat(bridge.requests(Request.Read.class)).hasSize(3);
+        assertOnlyWholeSalvages(0);
     }
 }

@@ -77,7 +77,8 @@ final class SalvageTest {
         return salvage.save(
                         PARTITION,
                         new Effect.Salvage(new EffectId(17, 12, 7), from, BYTES, SalvageReason.ULE_RECOVERY),
-                        "cluster-a")
+                        "cluster-a",
+                        new Cancellation())
                 .join();
     }
 
@@ -96,7 +97,8 @@ final class SalvageTest {
 
     @Test
     void everyBatchIsSavedAsItLiesInTheLog() throws IOException {
-        assertThat(salvage.measure(PARTITION, 60).join().bytes()).isEqualTo(BYTES);
+        assertThat(salvage.measure(PARTITION, 60, new Cancellation()).join().bytes())
+                .isEqualTo(BYTES);
         assertThat(save(60)).isEqualTo(new Salvage.Saved(74, 10, BYTES));
         SalvageManifest manifest = store.list().get(0);
         ByteBuffer log = ByteBuffer.allocate(BYTES);
@@ -123,7 +125,7 @@ final class SalvageTest {
             CompletableFuture.allOf(IntStream.range(0, 60)
                             .mapToObj(index ->
                                     new MirrorPartition(new PartitionId("west", new UUID(1, 2), index), "orders"))
-                            .map(partition -> pooled.save(partition, effect, "cluster-a"))
+                            .map(partition -> pooled.save(partition, effect, "cluster-a", new Cancellation()))
                             .toArray(CompletableFuture<?>[]::new))
                     .get(30, TimeUnit.SECONDS);
         } finally {
@@ -173,7 +175,8 @@ final class SalvageTest {
                 : null);
         assertThatThrownBy(() -> save(60))
                 .satisfies(thrown -> isSalvageFailure(thrown, "ends at offset 74", "from offset 66"));
-        assertThatThrownBy(() -> salvage.measure(PARTITION, 60).join())
+        assertThatThrownBy(
+                        () -> salvage.measure(PARTITION, 60, new Cancellation()).join())
                 .satisfies(thrown -> isSalvageFailure(thrown, "from offset 66"));
         assertThat(files()).isEmpty();
     }
@@ -182,7 +185,7 @@ final class SalvageTest {
     void aRetryReplacesTheSalvageThatItRepeats() throws IOException {
         save(60);
         Effect.Salvage retry = new Effect.Salvage(new EffectId(17, 13, 20), 60, BYTES, SalvageReason.ULE_RECOVERY);
-        salvage.save(PARTITION, retry, "cluster-a").join();
+        salvage.save(PARTITION, retry, "cluster-a", new Cancellation()).join();
         assertThat(store.list()).extracting(kept -> kept.key().salvageId()).containsExactly("orders-0/17-13-20");
         assertThat(files()).hasSize(2);
     }
@@ -192,7 +195,7 @@ final class SalvageTest {
         save(60);
         save(65);
         Effect.Salvage later = new Effect.Salvage(new EffectId(18, 13, 20), 60, BYTES, SalvageReason.PREPARING);
-        salvage.save(PARTITION, later, "cluster-a").join();
+        salvage.save(PARTITION, later, "cluster-a", new Cancellation()).join();
         assertThat(store.list()).hasSize(3);
     }
 }

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -44,7 +45,7 @@ final class TruncationPacerTest {
 
     @BeforeEach
     void respond() {
-        bridge.rule(request -> request instanceof Request.Describe describe
+        bridge.rule(request -> request instanceof Request.DescribeLight describe
                 ? described(describe.partitions().get(0))
                 : new Response.Cut(4, 1));
     }
@@ -212,5 +213,25 @@ final class TruncationPacerTest {
         requireSent(4);
         bridge.rule(request -> new BridgeException(ErrorCode.NOT_LEADER, "another broker leads"));
         assertThat(last).failsWithin(SOON).withThrowableThat().withCauseInstanceOf(BridgeException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 8, false, 4", "false, 8, false, 1", "true, 4, false, 1", "true, 8, true, 1"})
+    void aBarrierWaitsAsLongAsKafkaKeepsATruncatingFollowerInSync(
+            boolean inSync, long end, boolean stopped, int waits) {
+        follower = partition -> new ReplicaState(2, end, NOW_MS, inSync);
+        bridge.rule(request -> request instanceof Request.DescribeLight describe
+                ? described(describe.partitions().get(0))
+                : bridge.requests(Request.Await.class).size() < 4
+                        ? new BridgeException(ErrorCode.TIMEOUT, "lagging replicas: [2]")
+                        : null);
+        Cancellation cancellation = new Cancellation();
+        if (stopped) {
+            cancellation.cancel();
+        }
+        CompletableFuture<Event> barrier = new BridgeEffects(bridge)
+                .awaitBarrier(partition(0), new Effect.AwaitBarrier(new EffectId(1, 1, 1), 4, true), cancellation);
+        assertThat(bridge.requests(Request.Await.class)).hasSize(waits);
+        assertThat(barrier.isCompletedExceptionally()).isEqualTo(waits == 1);
     }
 }

@@ -54,7 +54,7 @@ final class HighWatermarksTest extends CopyFixture {
         CompletableFuture<Boolean> later = new CompletableFuture<>();
         queue.schedule(() -> later.complete(true), Duration.ofMillis(200));
         later.join();
-        assertThat(bridge.requests(Request.Describe.class)).isEmpty();
+        assertThat(bridge.requests(Request.DescribeLight.class)).isEmpty();
 
         later.thenComposeAsync(done -> copies.refreshHighWatermarks(), queue::post)
                 .join();
@@ -66,7 +66,7 @@ final class HighWatermarksTest extends CopyFixture {
     void aCatchUpThatWaitsForItsFollowersIsDescribedUntilItContinues() {
         appendUnreplicated(1 << 20);
         fill(P0, 10, 1, 3);
-        await(() -> bridge.requests(Request.Describe.class).size() > 1);
+        await(() -> bridge.requests(Request.DescribeLight.class).size() > 1);
         assertThat(bridge.log(P0).end()).isEqualTo(10);
 
         lag(0);
@@ -78,7 +78,7 @@ final class HighWatermarksTest extends CopyFixture {
     void aPartitionWithAnRpoLimitIsDescribedUntilItIsCommitted() {
         limited.set(Map.of(ID, 60_000L), (partition, log) -> {});
         appendUnreplicated(40);
-        await(() -> bridge.requests(Request.Describe.class).size() > 1);
+        await(() -> bridge.requests(Request.DescribeLight.class).size() > 1);
 
         lag(0);
 

@@ -371,9 +371,9 @@ final class MirrorCopiesTest extends CopyFixture {
             bridge.log(P0).leaderEpoch(14);
             bridge.log(P0).end(100);
         }
-        int polls = bridge.requests(Request.Describe.class).size();
-        await(() ->
-                committed.get() > 5 || bridge.requests(Request.Describe.class).size() > polls + 1);
+        int polls = bridge.requests(Request.DescribeLight.class).size();
+        await(() -> committed.get() > 5
+                || bridge.requests(Request.DescribeLight.class).size() > polls + 1);
         assertThat(committed).hasValue(5);
     }
 }

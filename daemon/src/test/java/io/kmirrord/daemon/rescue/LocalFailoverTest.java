@@ -90,7 +90,7 @@ final class LocalFailoverTest {
     }
 
     private void requireNoChange() {
-        assertThat(fake.requests()).allMatch(Request.Describe.class::isInstance);
+        assertThat(fake.requests()).hasOnlyElementsOfTypes(Request.Describe.class, Request.DescribeLight.class);
     }
 
     @Test

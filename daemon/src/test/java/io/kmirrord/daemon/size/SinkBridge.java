@@ -54,7 +54,7 @@ final class SinkBridge implements BridgeClient {
             ends.put(append.partition(), 1L);
             return new Response.Appended(1, 1, 1);
         }
-        if (request instanceof Request.Describe describe) {
+        if (request instanceof Request.DescribeLight describe) {
             Map<UUID, Fence> fences = new HashMap<>();
             describe.partitions()
                     .forEach(one -> fences.put(

@@ -2,7 +2,6 @@
 package io.kmirrord.daemon.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
@@ -24,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class ChunkedDescribeTest {
+    private static final int DESCRIBE_LIGHT = 46;
     private static final long FRAME_BYTES = 32 << 20;
     private static final int EPOCH_BYTES = Integer.BYTES + Long.BYTES;
     private static final Fence FENCE = new Fence("west", 1, Phase.MIRRORING, -1, new TreeMap<>());
@@ -36,8 +36,15 @@ final class ChunkedDescribeTest {
                 .toList();
     }
 
+    /** Responds as a bridge before 0.6.0. */
     private static Object respond(Request request, int epochs) {
+        if (request instanceof Request.DescribeLight) {
+            return new BridgeException(ErrorCode.INVALID_REQUEST, DESCRIBE_LIGHT, "unknown request");
+        }
         List<TopicIdPartition> ids = ((Request.Describe) request).partitions();
+        if (ids.get(0).partition() == Integer.MAX_VALUE) {
+            return new Response.Description(1, Map.of(ids.get(0).topicId(), FENCE), List.of());
+        }
         if ((long) ids.size() * epochs * EPOCH_BYTES > FRAME_BYTES) {
             return new BridgeException(ErrorCode.FRAME_TOO_LARGE, "too large");
         }
@@ -63,12 +70,12 @@ final class ChunkedDescribeTest {
                 .isEqualTo(
                         partitions(count).stream().map(id -> log(id, List.of())).toList());
         assertThat(all.fences()).hasSize(count / 3);
-        assertThat(bridge.requests()).hasSize(requests);
+        assertThat(bridge.requests(Request.Describe.class)).hasSize(requests);
     }
 
     @Test
     void onlyTheChunkThatMetAnOverloadIsRepeated() {
-        bridge.rule(request -> bridge.requests().size() == 2
+        bridge.rule(request -> bridge.requests().size() == 4
                 ? new BridgeException(ErrorCode.OVERLOADED, "retry")
                 : respond(request, 1));
         assertThat(ChunkedDescribe.withoutEpochs(bridge, partitions(600)).join().partitions())
@@ -79,11 +86,22 @@ final class ChunkedDescribeTest {
     }
 
     @Test
-    void aPartitionThatExceedsTheFrameIsNotTakenForAbsent() {
-        bridge.rule(request -> respond(request, 3_000_000));
-        assertThatThrownBy(() ->
-                        ChunkedDescribe.withoutEpochs(bridge, partitions(3)).join())
-                .hasMessageContaining("too large");
-        assertThat(bridge.requests()).hasSize(2);
+    void aPartitionThatExceedsTheFrameKeepsItsFenceAndAffectsNoOther() {
+        List<TopicIdPartition> ids = partitions(7).subList(2, 7);
+        bridge.rule(request -> respond(
+                request,
+                request instanceof Request.Describe full && full.partitions().contains(ids.get(0)) ? 3_000_000 : 1));
+        Response.Description all = ChunkedDescribe.withoutEpochs(bridge, ids).join();
+        assertThat(all.partitions())
+                .extracting(Response.PartitionDescription::partition)
+                .isEqualTo(ids.subList(1, 5));
+        assertThat(all.fences()).hasSize(3);
+    }
+
+    @Test
+    void aCurrentBridgeSendsNoHistory() {
+        assertThat(ChunkedDescribe.withoutEpochs(bridge, partitions(600)).join().partitions())
+                .hasSize(600);
+        assertThat(bridge.requests()).hasSize(2).hasOnlyElementsOfType(Request.DescribeLight.class);
     }
 }

@@ -3,7 +3,6 @@ package io.kmirrord.daemon.coordinator.job;
 
 import io.kmirrord.daemon.controller.DrainReport;
 import io.kmirrord.daemon.controller.ProducerIdDrain;
-import io.kmirrord.daemon.source.AdminTransactions;
 import io.kmirrord.protocol.Endpoint;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.Problems;
@@ -43,7 +42,8 @@ import org.apache.kafka.common.config.ConfigResource;
  * Implements {@link DestinationAccess} with an Admin client and a producer id drain, which the caller owns.
  * Thread-safe; futures complete on a thread of theirs.
  */
-public record AdminDestination(Admin admin, ProducerIdDrain drain) implements DestinationAccess {
+public record AdminDestination(Admin admin, ProducerIdDrain drain, LeaderTransactions transactions)
+        implements DestinationAccess {
     /** A partition without a leader is not waited for any longer. */
     private static final int OFFSETS_MS = 10_000;
 
@@ -210,7 +210,7 @@ public record AdminDestination(Admin admin, ProducerIdDrain drain) implements De
     @Override
     public CompletableFuture<Map<TopicPartition, Boolean>> transactional(
             Set<TopicPartition> partitions, Duration timeout) {
-        return AdminTransactions.partitions(admin, partitions, timeout);
+        return transactions.find(partitions, timeout);
     }
 
     @Override

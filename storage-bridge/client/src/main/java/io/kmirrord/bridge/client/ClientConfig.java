@@ -12,7 +12,8 @@ import java.time.Duration;
  * @param maxFrameBytes largest frame either way, as the bridge's {@code max.frame.bytes}; larger requests are refused
  *     before they are sent
  * @param maxInFlightBytes sum of the frames sent and not answered; one request alone may be larger
- * @param requestTimeout from the call of {@code send} to the answer; AWAIT and RESTART_AT get their own on top
+ * @param requestTimeout from the call of {@code send} to the answer; AWAIT and RESTART_AT get their own on top. It does
+ *     not run for a partition that the bridge is truncating
  * @param minBackoff before the first attempt to connect again; doubled for each one that fails
  * @param maxBackoff upper bound of the doubling; up to half as much again is added at random
  */

@@ -11,6 +11,7 @@ import io.kmirrord.bridge.wire.FrameWriter;
 import io.kmirrord.bridge.wire.Frames;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.bridge.wire.TopicIdPartition;
 import io.kmirrord.bridge.wire.WireVersion;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -21,11 +22,13 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -243,6 +246,7 @@ final class ClientConnection {
                         + " earlier requests"));
             }
         }
+        extendForTruncations(nowNs);
         List<Long> late = new ArrayList<>();
         pending.forEach((id, request) -> {
             if (nowNs - request.deadlineNs > 0) {
@@ -260,6 +264,28 @@ final class ClientConnection {
             pending.remove(id);
             request.fail(new IOException(
                     "no response to " + Frames.nameOf(request.request) + " in time; its outcome is unknown"));
+        }
+    }
+
+    /**
+     * Kafka may scan a whole segment under the partition's lock when it truncates, which has no time limit. A retry would only queue
+     * behind that scan, and the death of the broker ends the connection.
+     */
+    private void extendForTruncations(long nowNs) {
+        Set<TopicIdPartition> truncating = new HashSet<>();
+        for (PendingRequest<?> one : pending.values()) {
+            if (one.request instanceof Request.Truncate truncate && one.isReleased()) {
+                truncating.add(truncate.partition());
+            }
+        }
+        if (truncating.isEmpty()) {
+            return;
+        }
+        long deadlineNs = nowNs + config.requestTimeout().toNanos();
+        for (PendingRequest<?> one : pending.values()) {
+            if (one.isReleased() && deadlineNs - one.deadlineNs > 0 && one.concerns(truncating)) {
+                one.deadlineNs = deadlineNs;
+            }
         }
     }
 

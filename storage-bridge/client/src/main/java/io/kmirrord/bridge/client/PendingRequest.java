@@ -3,7 +3,10 @@ package io.kmirrord.bridge.client;
 
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.bridge.wire.TopicIdPartition;
 import java.io.IOException;
+import java.util.Collections;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** A request that was handed in and not answered. Confined to the client's thread once it was handed in. */
@@ -11,7 +14,7 @@ final class PendingRequest<R extends Response> {
     private static final System.Logger LOG = System.getLogger(PendingRequest.class.getName());
 
     final Request request;
-    final long deadlineNs;
+    long deadlineNs;
     private final Class<R> form;
     private final CompletableFuture<R> future;
     private final Runnable onReleased;
@@ -37,6 +40,22 @@ final class PendingRequest<R extends Response> {
         this.deadlineNs = deadlineNs;
         this.onReleased = onReleased;
         this.onCompleted = onCompleted;
+    }
+
+    /** Returns whether the request needs the lock of one of some partitions. */
+    boolean concerns(Set<TopicIdPartition> partitions) {
+        if (request instanceof Request.Describe describe) {
+            return !Collections.disjoint(partitions, describe.partitions());
+        }
+        if (request instanceof Request.DescribeLight describe) {
+            return !Collections.disjoint(partitions, describe.partitions());
+        }
+        if (request instanceof Request.Await await) {
+            return partitions.contains(await.partition());
+        }
+        return request instanceof Request.Read read
+                ? partitions.contains(read.partition())
+                : partitions.contains(request.orderedBy());
     }
 
     boolean isReleased() {

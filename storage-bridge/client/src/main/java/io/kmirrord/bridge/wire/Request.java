@@ -32,6 +32,12 @@ public sealed interface Request {
     record Describe(List<TopicIdPartition> partitions) implements Request {}
 
     /**
+     * As {@link Describe}, at a cost that does not grow with a log's history. Of the leader epochs, it has the last one and the two
+     * on either side of a stop. Of the open transactions, it has only the start offset of the oldest. Since 0.6.0.
+     */
+    record DescribeLight(List<TopicIdPartition> partitions) implements Request {}
+
+    /**
      * Opens a leadership for mirroring. Answer: {@link Response.Begun}. A newer BEGIN kills the token of the older.
      *
      * @param leaderEpoch the leadership that the caller means

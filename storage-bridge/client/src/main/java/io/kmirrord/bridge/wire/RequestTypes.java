@@ -71,6 +71,12 @@ final class RequestTypes {
                     (out, m) -> out.list(m.partitions(), ValueFields::partition),
                     in -> new Request.Describe(in.list("partitions", ValueFields::partition))),
             new MessageType<>(
+                    46,
+                    "DESCRIBE_LIGHT",
+                    Request.DescribeLight.class,
+                    (out, m) -> out.list(m.partitions(), ValueFields::partition),
+                    in -> new Request.DescribeLight(in.list("partitions", ValueFields::partition))),
+            new MessageType<>(
                     4,
                     "BEGIN",
                     Request.Begin.class,

@@ -6,6 +6,7 @@ import io.kmirrord.bridge.link.DeclaredMember;
 import io.kmirrord.bridge.link.Feature;
 import io.kmirrord.bridge.link.Hook;
 import io.kmirrord.bridge.wire.LowDisk;
+import io.kmirrord.bridge.wire.TransactionQuery;
 import java.io.PrintStream;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -37,6 +38,12 @@ final class Footprint {
                     "Grants a leader room above the disk floor. Requires CLUSTER_ACTION.",
                     "No.",
                     "The leader ignores that follower's floor."),
+            new Entry(
+                    "DescribeConfigs for `" + TransactionQuery.RESOURCE + "`",
+                    Feature.CORE,
+                    "Reports which mirror partitions have a transactional producer. Requires DESCRIBE on the cluster.",
+                    "No.",
+                    "The readiness report lists every producer instead."),
             new Entry(
                     "OffsetForLeaderEpoch with a tagged field",
                     Feature.CORE,

@@ -60,6 +60,7 @@ public final class BrokerHooks implements HookTarget {
     private final ImageFollower follower;
     private final ResetKeeper resets;
     private final StaleLogs staleLogs;
+    private final ProducerSnapshots snapshots = new ProducerSnapshots();
     private final RejectedBatches rejected;
     private final Refusals refusals;
     private final DiskRequests disks;
@@ -131,6 +132,7 @@ public final class BrokerHooks implements HookTarget {
         return moved.turnsAway(apis, request)
                 || confirms((KafkaApis) apis, request)
                 || disks.serves((KafkaApis) apis, request)
+                || TransactionQueries.serves(node, (KafkaApis) apis, request)
                 || TruncationQueries.serves(node, (KafkaApis) apis, request);
     }
 
@@ -142,7 +144,11 @@ public final class BrokerHooks implements HookTarget {
         }
         AbstractResponse response = new RpoLeaders(
                         node.fences().rpo(), node.fences().topics(), apis.replicaManager())
-                .respond(line.body(request), context.principal().toString(), StuckHighWatermark::raise);
+                .respond(
+                        line.body(request),
+                        context.principal().toString(),
+                        StuckHighWatermark::raise,
+                        ProducerStates::hasEndedTransaction);
         if (response != null) {
             line.respond(apis, request, response);
         }
@@ -214,8 +220,10 @@ public final class BrokerHooks implements HookTarget {
         Option<UnifiedLog> log = partition.log();
         if (log.isDefined()) {
             node.uploads().roleChanged(log.get(), partition.isLeader());
-            if (node.fences().mirrored(log.get()) != null) {
+            MirroredPart part = node.fences().mirrored(log.get());
+            if (part != null) {
                 Uploads.correctLocalStart(log.get());
+                snapshots.atStop(log.get(), part);
             }
             node.fences()
                     .rpo()

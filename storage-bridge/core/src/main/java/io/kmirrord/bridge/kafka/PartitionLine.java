@@ -45,6 +45,9 @@ public interface PartitionLine {
     /** Returns the entries of the log's epoch cache, oldest first. */
     List<EpochEntry> epochs(UnifiedLog log);
 
+    /** Returns, in order, the last entry below an epoch, the first entry from it on, and the log's last entry. */
+    List<EpochEntry> epochsAround(UnifiedLog log, int epoch);
+
     /** Returns the log cleaner, or null if the broker runs without one. */
     @Nullable
     LogCleaner cleaner(ReplicaManager replicaManager);

@@ -147,9 +147,7 @@ final class StaleLogs {
     /** Returns whether an open transaction has records below the active segment of a compacted log. */
     private boolean hasCleanableTransaction(UnifiedLog log) {
         long active = log.activeSegment().baseOffset();
-        return log.activeProducers().stream()
-                        .anyMatch(one -> one.currentTxnStartOffset() >= 0 && one.currentTxnStartOffset() < active)
-                && isCleanable(log);
+        return ProducerStates.firstOpenOffset(log).orElse(active) < active && isCleanable(log);
     }
 
     private boolean isCleanable(UnifiedLog log) {

@@ -62,6 +62,7 @@ final class AuditLog {
                 || request instanceof Request.Await
                 || request instanceof Request.EndOffsetForEpoch
                 || request instanceof Request.CheckControllers
+                || request instanceof Request.DescribeLight
                 || request instanceof Request.CheckTruncations
                 || request instanceof Request.ValidateTopic
                 || request instanceof Request.ProduceTimes);

@@ -123,7 +123,10 @@ final class Dispatcher {
             watch(connection, correlationId, body);
             return;
         }
-        if (connection.outputFull() && (request instanceof Request.Read || request instanceof Request.Describe)) {
+        if (connection.outputFull()
+                && (request instanceof Request.Read
+                        || request instanceof Request.Describe
+                        || request instanceof Request.DescribeLight)) {
             String message = "earlier responses have not been read; read them, then retry";
             finish(connection, correlationId, body, new Response.Refused(ErrorCode.OVERLOADED, -1, message));
             return;

@@ -394,4 +394,24 @@ class BridgeClientTest {
             Files.delete(directory);
         }
     }
+
+    @Test
+    void aTruncationSuspendsTheTimeoutOfItsOwnPartitionOnly() throws Exception {
+        try (ServerFixture fixture = new ServerFixture(Map.of())) {
+            CountDownLatch scanned = new CountDownLatch(1);
+            fixture.operations.script(request -> {
+                assertThat(scanned.await(30, TimeUnit.SECONDS)).isTrue();
+                return request instanceof Request.Truncate ? new Response.Cut(4, 1) : FakeOperations.byDefault(request);
+            });
+            BridgeClient client = fixture.client(fixture.clientConfig(1 << 20, 1 << 20, Duration.ofSeconds(2)));
+            CompletableFuture<?> own = CompletableFuture.allOf(
+                    client.send(
+                            new Request.Truncate(begin(0).ref(), begin(0).partition(), 5, 4, 8, 6), Response.Cut.class),
+                    client.send(new Request.Describe(List.of(begin(0).partition())), Response.Description.class),
+                    client.send(ServerFixture.await(0, 0), Response.Awaited.class));
+            assertThat(new Sent(client, begin(1)).failure()).hasMessageContaining("no response to BEGIN");
+            scanned.countDown();
+            assertThat(own).succeedsWithin(Duration.ofSeconds(20));
+        }
+    }
 }

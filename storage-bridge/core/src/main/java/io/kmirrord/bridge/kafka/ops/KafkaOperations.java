@@ -80,7 +80,8 @@ public final class KafkaOperations implements BridgeOperations {
         RestartOp restarts = new RestartOp(replicas, await, tiers, absent);
         StopOps stops = new StopOps(replicas);
         ReadOps reads = new ReadOps(node, replicas, cleaner);
-        on(map, Request.Describe.class, reads::describe);
+        on(map, Request.Describe.class, request -> reads.describe(request.partitions(), false));
+        on(map, Request.DescribeLight.class, request -> reads.describe(request.partitions(), true));
         on(map, Request.Begin.class, appends::begin);
         on(map, Request.Append.class, request -> appends.append(request, Runnable::run));
         on(map, Request.Truncate.class, cuts::truncate);

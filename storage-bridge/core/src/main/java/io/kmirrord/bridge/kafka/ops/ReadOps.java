@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.kafka.ops;
 
 import io.kmirrord.bridge.kafka.BrokerNode;
+import io.kmirrord.bridge.kafka.ProducerStates;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Fence;
@@ -38,21 +39,22 @@ final class ReadOps {
         this.cleaner = cleaner;
     }
 
-    Response.Description describe(Request.Describe request) throws BridgeException {
+    Response.Description describe(List<TopicIdPartition> named, boolean light) throws BridgeException {
         // First the offset, then what is in force at it: what is described later can only be newer.
         long viewOffset = node.fences().viewOffset();
         List<Response.PartitionDescription> partitions = new ArrayList<>();
-        if (!request.partitions().isEmpty() && node.replicaManagerOrNull() != null) {
+        if (!named.isEmpty() && node.replicaManagerOrNull() != null) {
             Map<String, Map<TopicPartition, Long>> byLogDir = new HashMap<>();
-            for (TopicIdPartition id : request.partitions()) {
+            for (TopicIdPartition id : named) {
                 Replica replica = findOrNull(id);
-                Response.PartitionDescription description = replica == null ? null : describe(id, replica, byLogDir);
+                Response.PartitionDescription description =
+                        replica == null ? null : describe(id, replica, byLogDir, light);
                 if (description != null) {
                     partitions.add(description);
                 }
             }
         }
-        return new Response.Description(viewOffset, fences(request.partitions()), partitions);
+        return new Response.Description(viewOffset, fences(named), partitions);
     }
 
     /** Those of the topics that are named, or else all: there may be thousands, and most questions are about one partition. */
@@ -84,7 +86,7 @@ final class ReadOps {
 
     /** Returns null while the broker is still making the log: one such partition must not hide the others. */
     private Response.@Nullable PartitionDescription describe(
-            TopicIdPartition id, Replica replica, Map<String, Map<TopicPartition, Long>> byLogDir)
+            TopicIdPartition id, Replica replica, Map<String, Map<TopicPartition, Long>> byLogDir, boolean light)
             throws BridgeException {
         Partition partition = replica.partition();
         Option<UnifiedLog> unlocked = partition.log();
@@ -118,7 +120,7 @@ final class ReadOps {
                         log.logEndOffset(),
                         log.highWatermark(),
                         log.lastStableOffset(),
-                        replica.epochs(log),
+                        light ? epochsOfStop(replica, log) : replica.epochs(log),
                         leader ? replicaStates(replica, log) : List.of(),
                         cleaned.getOrDefault(replica.name(), -1L),
                         new File(log.parentDir()).getUsableSpace(),
@@ -126,11 +128,22 @@ final class ReadOps {
                         log.config().compact,
                         replica.isMoving(),
                         !lagging.awaited().isEmpty(),
-                        StopOps.openTransactions(log));
+                        light ? oldestTransaction(log) : ProducerStates.openTransactions(log));
             } finally {
                 lock.unlock();
             }
         }
+    }
+
+    private static List<Response.EpochEntry> epochsOfStop(Replica replica, UnifiedLog log) {
+        Fence fence = replica.fence();
+        return replica.line().epochsAround(log, fence == null ? -1 : fence.stopEpoch());
+    }
+
+    private static List<Response.OpenTransaction> oldestTransaction(UnifiedLog log) {
+        return ProducerStates.firstOpenOffset(log).stream()
+                .mapToObj(offset -> new Response.OpenTransaction(-1, (short) -1, offset, -1))
+                .toList();
     }
 
     private List<Response.ReplicaState> replicaStates(Replica replica, UnifiedLog log) {

@@ -6,11 +6,10 @@ import io.kmirrord.bridge.kafka.BrokerNode;
 import io.kmirrord.bridge.kafka.CleanerLimit;
 import io.kmirrord.bridge.kafka.ImageListener;
 import io.kmirrord.bridge.kafka.KnownReplicasText.Chunk;
+import io.kmirrord.bridge.kafka.ProducerSnapshots;
 import io.kmirrord.bridge.wire.Response;
 import java.io.File;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,6 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.TopicImage;
-import org.apache.kafka.storage.internals.log.LogSegment;
 import org.apache.kafka.storage.internals.log.ProducerStateManager;
 import org.apache.kafka.storage.internals.log.SnapshotFile;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
@@ -42,9 +40,6 @@ import scala.Option;
  */
 final class SnapshotKeeper implements ImageListener {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.snapshots");
-
-    /** Least log bytes between two snapshots, so that their cost follows the throughput and not the partition count. */
-    private static final int MIN_BYTES = 1 << 20;
 
     private final BrokerNode node;
     private final ExecutorService executor = ControllerThreads.pool("snapshots", 1);
@@ -119,21 +114,9 @@ final class SnapshotKeeper implements ImageListener {
 
     /** Returns whether a snapshot was taken at the log end. */
     private static boolean take(UnifiedLog log) throws IOException {
-        ProducerStateManager producers = log.producerStateManager();
-        Optional<File> file;
-        synchronized (BrokerMembers.lock(log)) {
-            LogSegment active = log.activeSegment();
-            long last = producers.latestSnapshotOffset().orElse(0);
-            int position = last <= Math.max(active.baseOffset(), log.logStartOffset())
-                    ? 0
-                    : log.maybeConvertToOffsetMetadata(last).relativePositionInSegment;
-            file = active.size() - position < MIN_BYTES ? Optional.empty() : producers.takeSnapshot(false);
-        }
+        Optional<File> file = ProducerSnapshots.take(log);
         if (file.isPresent()) {
-            // If the segment rolls at this offset, Kafka relies on this file and does not flush it.
-            try (FileChannel channel = FileChannel.open(file.get().toPath(), StandardOpenOption.WRITE)) {
-                channel.force(true);
-            }
+            ProducerSnapshots.flush(file.get());
         }
         return file.isPresent();
     }

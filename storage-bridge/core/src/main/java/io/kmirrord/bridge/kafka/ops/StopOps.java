@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.kafka.ops;
 
 import io.kmirrord.bridge.kafka.ProducerReset;
+import io.kmirrord.bridge.kafka.ProducerStates;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.MirrorRef;
@@ -11,13 +12,11 @@ import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.Response.OpenTransaction;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
-import org.apache.kafka.common.message.DescribeProducersResponseData.ProducerState;
 import org.apache.kafka.storage.internals.log.LogStartOffsetIncrementReason;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
@@ -45,7 +44,7 @@ final class StopOps {
         Set<Long> committed = Set.copyOf(request.committedProducerIds());
         Replica replica = replicas.find(request.partition());
         return asLeader(replica, request.ref(), request.leaderEpoch(), log -> {
-            List<OpenTransaction> open = openTransactions(log);
+            List<OpenTransaction> open = ProducerStates.openTransactions(log);
             checkNoBarrier(replica);
             for (OpenTransaction transaction : open) {
                 append(replica, log, marker(transaction, committed.contains(transaction.producerId())));
@@ -210,21 +209,5 @@ final class StopOps {
         }
         log.maybeIncrementLogStartOffset(offset, LogStartOffsetIncrementReason.LeaderOffsetIncremented);
         return new Response.LogStart(log.logStartOffset());
-    }
-
-    /** Returns the transactions with data in the log and no marker yet, by producer id. */
-    static List<OpenTransaction> openTransactions(UnifiedLog log) {
-        List<OpenTransaction> open = new ArrayList<>();
-        for (ProducerState producer : log.activeProducers()) {
-            if (producer.currentTxnStartOffset() >= 0) {
-                open.add(new OpenTransaction(
-                        producer.producerId(),
-                        (short) producer.producerEpoch(),
-                        producer.currentTxnStartOffset(),
-                        producer.coordinatorEpoch()));
-            }
-        }
-        open.sort(java.util.Comparator.comparingLong(OpenTransaction::producerId));
-        return open;
     }
 }

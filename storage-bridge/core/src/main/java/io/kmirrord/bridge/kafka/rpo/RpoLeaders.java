@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import kafka.cluster.Partition;
 import kafka.server.ReplicaManager;
 import org.apache.kafka.common.TopicPartition;
@@ -35,13 +36,18 @@ public record RpoLeaders(RpoGate gate, TopicsImage topics, ReplicaManager replic
      * Returns the response to an OffsetForLeaderEpoch request that carries well-formed {@link Confirmations}; null for any other.
      *
      * @param raise raises the high watermark of a partition whose destination lacks records
+     * @param hadTransactions searches the producers of a log
      */
-    public @Nullable AbstractResponse respond(AbstractRequest request, String principal, Consumer<Partition> raise) {
+    public @Nullable AbstractResponse respond(
+            AbstractRequest request,
+            String principal,
+            Consumer<Partition> raise,
+            Predicate<UnifiedLog> hadTransactions) {
         for (RawTaggedField field : request.data().unknownTaggedFields()) {
             Confirmations from = field.tag() == Confirmations.TAG ? parse(field.data()) : null;
             if (from != null) {
                 List<Standing> standings = from.positions().stream()
-                        .map(one -> confirm(from, principal, one, raise))
+                        .map(one -> confirm(from, principal, one, raise, hadTransactions))
                         .toList();
                 OffsetForLeaderEpochResponseData data = new OffsetForLeaderEpochResponseData();
                 data.unknownTaggedFields()
@@ -63,10 +69,15 @@ public record RpoLeaders(RpoGate gate, TopicsImage topics, ReplicaManager replic
         }
     }
 
-    private Standing confirm(Confirmations from, String principal, Position position, Consumer<Partition> raise) {
+    private Standing confirm(
+            Confirmations from,
+            String principal,
+            Position position,
+            Consumer<Partition> raise,
+            Predicate<UnifiedLog> hadTransactions) {
         TopicImage topic = topics.getTopic(RpoGate.id(position.topicId()));
         Partition partition = topic == null ? null : local(topic, position.partition());
-        RpoGate.LeaderLog log = partition == null ? null : read(partition, position.lastEpoch());
+        RpoGate.LeaderLog log = partition == null ? null : read(partition, position.lastEpoch(), hadTransactions);
         if (partition == null || log == null) {
             return Standing.of(Status.NOT_LEADER);
         }
@@ -79,7 +90,8 @@ public record RpoLeaders(RpoGate gate, TopicsImage topics, ReplicaManager replic
     }
 
     /** Takes no lock of the partition: an unchanged leader epoch shows that all values belong to one leadership. */
-    private RpoGate.@Nullable LeaderLog read(Partition partition, int lastEpoch) {
+    private RpoGate.@Nullable LeaderLog read(
+            Partition partition, int lastEpoch, Predicate<UnifiedLog> hadTransactions) {
         int leaderEpoch = partition.getLeaderEpoch();
         Option<UnifiedLog> led = partition.leaderLogIfLocal();
         if (led.isEmpty()) {
@@ -97,13 +109,8 @@ public record RpoLeaders(RpoGate gate, TopicsImage topics, ReplicaManager replic
                         .orElse(-1L);
         return partition.getLeaderEpoch() == leaderEpoch
                 ? new RpoGate.LeaderLog(
-                        leaderEpoch, atMs, inTransaction, logEnd, commonEnd, () -> hadTransactions(led.get()))
+                        leaderEpoch, atMs, inTransaction, logEnd, commonEnd, () -> hadTransactions.test(led.get()))
                 : null;
-    }
-
-    /** Only a transaction marker gives a producer a coordinator epoch. Kafka keeps it for {@code producer.id.expiration.ms}. */
-    private static boolean hadTransactions(UnifiedLog log) {
-        return log.activeProducers().stream().anyMatch(producer -> producer.coordinatorEpoch() >= 0);
     }
 
     /** Serves DESCRIBE_RPO_LIMITS; {@code viewOffset} must be read before the topics. */

@@ -4,6 +4,7 @@ package io.kmirrord.bridge.kafka.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kmirrord.bridge.kafka.ProducerStates;
 import io.kmirrord.bridge.kafka.RealLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -44,7 +45,7 @@ final class OwnBatchesTest {
                             (short) 0))
                     .as("appended as a client's batch")
                     .isInstanceOf(RecordTooLargeException.class);
-            assertThat(StopOps.openTransactions(real.log)).hasSize(1);
+            assertThat(ProducerStates.openTransactions(real.log)).hasSize(1);
 
             for (ByteBuffer batch : List.of(abort(), ControlBatch.mark(TOMORROW))) {
                 ByteBuffer placed = ControlBatch.at(real.log.logEndOffset(), STOP_EPOCH, batch);
@@ -52,7 +53,7 @@ final class OwnBatchesTest {
             }
 
             assertThat(real.log.logEndOffset()).isEqualTo(5);
-            assertThat(StopOps.openTransactions(real.log)).isEmpty();
+            assertThat(ProducerStates.openTransactions(real.log)).isEmpty();
             assertThat(real.log.latestEpoch()).hasValue(STOP_EPOCH);
         }
     }

@@ -26,7 +26,7 @@ final class RpoLeadersTest {
         OffsetForLeaderEpochRequestData data = new OffsetForLeaderEpochRequestData();
         data.unknownTaggedFields().add(new RawTaggedField(tag, bytes));
         return new RpoLeaders(new RpoGate(() -> 0), TopicsImage.EMPTY, null)
-                .respond(new OffsetsForLeaderEpochRequest(data, (short) 4), "User:app", partition -> {});
+                .respond(new OffsetsForLeaderEpochRequest(data, (short) 4), "User:app", partition -> {}, log -> false);
     }
 
     @Test

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import kafka.cluster.Partition;
 import kafka.server.ReplicaManager;
 import org.apache.kafka.common.record.internal.FileRecords;
@@ -16,6 +18,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.Records;
 import org.apache.kafka.server.storage.log.FetchIsolation;
+import org.apache.kafka.storage.internals.epoch.LeaderEpochFileCache;
 import org.apache.kafka.storage.internals.log.LogAppendInfo;
 import org.apache.kafka.storage.internals.log.LogCleaner;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
@@ -63,6 +66,17 @@ final class PartitionLineNN implements PartitionLine {
                 .epochEntries()
                 .forEach(entry -> entries.add(new EpochEntry(entry.epoch(), entry.startOffset())));
         return entries;
+    }
+
+    @Override
+    public List<EpochEntry> epochsAround(UnifiedLog log, int epoch) {
+        LeaderEpochFileCache cache = log.leaderEpochCache();
+        int next = cache.nextEpoch(epoch - 1).orElse(-1);
+        return Stream.of(cache.previousEntry(epoch), cache.epochEntry(next), cache.latestEntry())
+                .flatMap(Optional::stream)
+                .map(entry -> new EpochEntry(entry.epoch(), entry.startOffset()))
+                .distinct()
+                .toList();
     }
 
     @Override
