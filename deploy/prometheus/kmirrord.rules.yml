@@ -277,6 +277,17 @@ groups:
           summary: "Topics of mirror {{ $labels.mirror }} that are not replicated because a drill was not ended: {{ $value }}"
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrorddrillrunning
 
+      - alert: KmirrordFailbackDeadline
+        expr: sum by (cluster, mirror) (kmirrord_findings{code="FAILBACK_DEADLINE"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            A failback of mirror {{ $labels.mirror }} will soon have to replicate compacted topics from scratch.
+            Topics: {{ $value }}
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordfailbackdeadline
+
       - alert: KmirrordWrittenAtSource
         expr: sum by (cluster, mirror) (kmirrord_findings{code="WRITTEN_AT_SOURCE"}) > 0
         for: 5m

@@ -23,6 +23,7 @@ import io.kmirrord.daemon.partition.GroupSettling;
 import io.kmirrord.daemon.partition.LocalLeadership;
 import io.kmirrord.daemon.partition.SourceClients;
 import io.kmirrord.daemon.rehearsal.Rehearser;
+import io.kmirrord.daemon.salvage.SalvageRoom;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.sync.accounts.AdminAccounts;
 import io.kmirrord.daemon.sync.acls.AdminAcls;
@@ -187,7 +188,12 @@ final class Coordination implements AutoCloseable {
                 topic,
                 heartbeats,
                 parts.writer(),
-                new HeartbeatWriter.Self(parts.nodeId(), host(), Version.BUILD.text(), addresses),
+                new HeartbeatWriter.Self(
+                        parts.nodeId(),
+                        host(),
+                        Version.BUILD.text(),
+                        addresses,
+                        new SalvageRoom(config.destination().salvageDir())),
                 mirrors::coordinated,
                 forgotten::topics,
                 holds::topics,

@@ -2,6 +2,7 @@
 package io.kmirrord.protocol;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,8 +73,20 @@ public final class RecordBatches {
         return header(records, records.readerIndex() + position, position);
     }
 
+    /**
+     * Parses a header that was stored without its records.
+     *
+     * @throws WireException as {@link #headers}
+     */
+    public static BatchHeader headerOnly(byte[] header) {
+        return header(Unpooled.wrappedBuffer(header), 0, 0, header.length < HEADER_BYTES ? 0 : Integer.MAX_VALUE);
+    }
+
     private static BatchHeader header(ByteBuf b, int at, int position) {
-        int available = b.writerIndex() - at;
+        return header(b, at, position, b.writerIndex() - at);
+    }
+
+    private static BatchHeader header(ByteBuf b, int at, int position, int available) {
         if (available <= MAGIC_OFFSET) {
             throw corrupt(available + " bytes at byte " + position + " are not a batch");
         }

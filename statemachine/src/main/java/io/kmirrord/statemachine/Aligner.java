@@ -6,6 +6,7 @@ import io.kmirrord.statemachine.Alignment.Base;
 import io.kmirrord.statemachine.Alignment.Cutting;
 import io.kmirrord.statemachine.PartitionState.Led;
 import io.kmirrord.statemachine.decision.CutDecision;
+import io.kmirrord.statemachine.decision.CutLimits;
 import io.kmirrord.statemachine.decision.EpochExchange;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
@@ -320,7 +321,15 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         return Step.move(
                 owner.in(core, new Alignment.Measuring(at.base(), log, cut)),
                 reason,
-                new Effect.MeasureCut(core.effectId(), from));
+                new Effect.MeasureCut(core.effectId(), from, core.memory().contactMs(), sparesCommon(log, cut)));
+    }
+
+    /** Records below the source's log start offset exist nowhere else (I15), and a salvage is one range. */
+    private boolean sparesCommon(LocalLog log, PlannedCut cut) {
+        return cut.restart()
+                && log.compacted()
+                && cut.offset() <= log.logStart()
+                && state.core().settings().limits().salvage() == CutLimits.SalvageScope.UNREPLICATED;
     }
 
     Step cutMeasured(Event.CutMeasured event) {
@@ -351,7 +360,7 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
 
         PlannedCut cut = new PlannedCut(planned.offset(), planned.restart(), highest, event.nextEpoch());
         Core core = state.core().next();
-        long from = cut.restart() ? log.logStart() : cut.offset();
+        long from = cut.restart() ? Math.max(log.logStart(), event.sparedBelow()) : cut.offset();
         if (from >= log.leo()) {
             return cut(cut, log.leo(), "nothing to save");
         }

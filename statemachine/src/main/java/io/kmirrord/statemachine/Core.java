@@ -50,7 +50,8 @@ public record Core(
                 lastStop.lme(),
                 lastStop.lmo(),
                 memory.mirroredBelowEpoch(lastStop.stopEpoch()),
-                lastStop.contactMs());
+                lastStop.contactMs(),
+                lastStop.lastBatch());
         Memory fresh = Memory.beginning(lastStop.isKnown() ? remembered : null)
                 .withChosenStart(memory.chosenStart())
                 .withReversedStart(memory.reversedStart())

@@ -62,8 +62,13 @@ public sealed interface Effect {
     /** OffsetsForLeaderEpoch at the source's leader. Answer: {@link Event.EpochAnswered}. */
     record AskSourceEpoch(EffectId id, int epoch) implements Effect {}
 
-    /** Size of the local log from an offset on, and the epoch that follows there. Answer: {@link Event.CutMeasured}. */
-    record MeasureCut(EffectId id, long fromOffset) implements Effect {}
+    /**
+     * Size of the local log from an offset on, and the epoch that follows there. Answer: {@link Event.CutMeasured}.
+     *
+     * @param contactMs see {@link Memory#contactMs}; a replica that is older cannot have inherited the compaction of these records
+     * @param sparesCommon leave out the records up to the last batch that is equal on the source
+     */
+    record MeasureCut(EffectId id, long fromOffset, long contactMs, boolean sparesCommon) implements Effect {}
 
     /**
      * Saves the local log from an offset on, manifest last and synced. Answer: {@link Event.Salvaged}.

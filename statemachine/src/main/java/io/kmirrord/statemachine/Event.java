@@ -119,8 +119,15 @@ public sealed interface Event {
      * @param nextEpoch epoch of the first source batch at or above the cut; without one, the source leader epoch
      * @param ownRecords control records and offset gaps of stops among what it removes
      * @param compaction why a replica cannot be truncated there without losing compacted records; empty if every replica can
+     * @param sparedBelow the source still has the records below this offset, and they were not measured; 0 if all were
      */
-    record CutMeasured(EffectId id, long bytes, int nextEpoch, long ownRecords, String compaction) implements Result {
+    record CutMeasured(EffectId id, long bytes, int nextEpoch, long ownRecords, String compaction, long sparedBelow)
+            implements Result {
+        /** Creates the result for a cut that is salvaged whole. */
+        public CutMeasured(EffectId id, long bytes, int nextEpoch, long ownRecords, String compaction) {
+            this(id, bytes, nextEpoch, ownRecords, compaction, 0);
+        }
+
         /** Creates the result for a cut that removes no control record. */
         public CutMeasured(EffectId id, long bytes, int nextEpoch) {
             this(id, bytes, nextEpoch, 0, "");
@@ -193,7 +200,12 @@ public sealed interface Event {
     }
 
     /** HW = LEO. {@code lastEpoch} is the newest of the epoch cache, -1 if it is empty. */
-    record HighWatermarkReached(EffectId id, long leo, int lastEpoch) implements Result {
+    record HighWatermarkReached(EffectId id, long leo, int lastEpoch, String lastBatch) implements Result {
+        /** Creates the result without {@link Position#lastBatch}. */
+        public HighWatermarkReached(EffectId id, long leo, int lastEpoch) {
+            this(id, leo, lastEpoch, "");
+        }
+
         @Override
         public <R> R accept(EventHandler<R> handler) {
             return handler.highWatermarkReached(this);

@@ -16,16 +16,16 @@ public final class LongPause {
      * Says what was found.
      *
      * @param offset from which on the source removed records that were not copied
-     * @param lastMs {@code delete.retention.ms} at the source
+     * @param lastMs the lowest {@code delete.retention.ms} on the source since the last contact
      */
     public static Failure failure(Memory memory, long offset, long lastMs, long nowMs) {
         String since = (nowMs - Math.abs(memory.contactMs())) / 1_000 + " s ago";
         String why = memory.contactMs() < 0
                 ? "replication started " + since
-                        + " and has not caught up with the source yet; raise delete.retention.ms on the source, currently "
-                        + lastMs + ", until it has"
-                : "the partition was last caught up with the source " + since + "; delete.retention.ms is " + lastMs
-                        + " on the source";
+                        + " and has not caught up with the source yet; raise delete.retention.ms on the source, which was as low as "
+                        + lastMs + ", and only then replicate from scratch"
+                : "the partition was last caught up with the source " + since + "; delete.retention.ms was as low as "
+                        + lastMs + " on the source, and raising it restores no tombstone";
         return new Failure(
                 FailureCode.LONG_PAUSE,
                 "the source deleted records from offset " + offset
@@ -38,7 +38,7 @@ public final class LongPause {
         Memory memory = core.memory();
         // A new copy would take as long as one that never came to the end: only an operator may ask for that.
         boolean byItself = core.settings().onLongPause() == Settings.OnLongPause.FULL_COPY && memory.contactMs() > 0;
-        if (!byItself && !isRequested(core)) {
+        if (!byItself && !memory.mayStartOver() && !isRequested(core)) {
             return Entry.failed(state, failure, now);
         }
         return copyAnew(core, failure, now);

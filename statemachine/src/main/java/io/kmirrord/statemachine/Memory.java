@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  *     SLE, and batches up to this epoch are still no foreign writes (hazards.md#restored-source)
  * @param offsetGaps unused offsets of the source, and of this stop
  * @param continuity evidence that the log differs from the source, or may
+ * @param mayStartOver the start had {@code --overwrite-local}, and the log has not caught up since, so that consent covers missed tombstones
  */
 public record Memory(
         Touch touch,
@@ -55,7 +56,8 @@ public record Memory(
         long reversedStart,
         int highestSourceEpoch,
         OffsetGaps offsetGaps,
-        Continuity continuity) {
+        Continuity continuity,
+        boolean mayStartOver) {
 
     /** Instead of a time: keys were deleted at the source that may live on in this copy, which has to begin anew. */
     static final long BEGINS_ANEW = -1;
@@ -84,7 +86,8 @@ public record Memory(
                 0,
                 -1,
                 OffsetGaps.NONE,
-                Continuity.NONE);
+                Continuity.NONE,
+                false);
     }
 
     /** See {@link Recorded#mirroredBelowEpoch}; {@code stopEpoch} is that of this generation. */
@@ -198,6 +201,10 @@ public record Memory(
         return with(copy -> copy.continuity = known);
     }
 
+    Memory withMayStartOver(boolean may) {
+        return with(copy -> copy.mayStartOver = may);
+    }
+
     Memory withAnchor(Anchor now) {
         return with(copy -> copy.anchor = now);
     }
@@ -224,7 +231,8 @@ public record Memory(
                 copy.reversedStart,
                 copy.highestSourceEpoch,
                 copy.offsetGaps,
-                copy.continuity);
+                copy.continuity,
+                copy.mayStartOver);
     }
 
     /** The components that change within a generation, as they are before a change. */
@@ -247,5 +255,6 @@ public record Memory(
         private int highestSourceEpoch = Memory.this.highestSourceEpoch;
         private OffsetGaps offsetGaps = Memory.this.offsetGaps;
         private Continuity continuity = Memory.this.continuity;
+        private boolean mayStartOver = Memory.this.mayStartOver;
     }
 }

@@ -45,9 +45,10 @@ record MirroringCells(PartitionState.Mirroring state, Now now) implements LedCel
         if (!event.level() || !core.settings().contactIsDue(memory, now.epochMs())) {
             return Step.move(state.with(core.withMemory(memory)), "progress: failures are forgotten");
         }
-        PartitionState.Mirroring next = state.with(core.withMemory(memory.withContactMs(now.epochMs())));
+        PartitionState.Mirroring next =
+                state.with(core.withMemory(memory.withContactMs(now.epochMs()).withMayStartOver(false)));
         String reason = "the copy holds all that the source has";
-        return core.settings().compacted()
+        return core.settings().compacted() || memory.mayStartOver()
                 ? Step.move(next, reason, Entry.persist(next, now))
                 : Step.move(next, reason);
     }

@@ -9,10 +9,17 @@ package io.kmirrord.statemachine;
  * @param lmo last mirror offset: first offset that is not the source's; -1 if nothing is known
  * @param stopEpoch E of the stop that recorded this, -1 if not known
  * @param contactMs when the copy last held all that the source had, or began; 0 if not known
+ * @param lastBatch the header of the batch before LMO in Base64, which a failback compares once compaction has removed that batch;
+ *     empty if it was not recorded
  */
-public record Position(String sourceClusterId, int lme, long lmo, int stopEpoch, long contactMs) {
+public record Position(String sourceClusterId, int lme, long lmo, int stopEpoch, long contactMs, String lastBatch) {
     /** A log of which nothing is known to be the source's. */
     public static final Position NOTHING = new Position("", -1, -1, -1, 0);
+
+    /** Creates a position without its last batch. */
+    public Position(String sourceClusterId, int lme, long lmo, int stopEpoch, long contactMs) {
+        this(sourceClusterId, lme, lmo, stopEpoch, contactMs, "");
+    }
 
     public boolean isKnown() {
         return lmo >= 0;

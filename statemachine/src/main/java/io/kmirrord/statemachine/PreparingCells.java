@@ -85,11 +85,12 @@ record PreparingCells(Preparing state, Now now) implements AligningCells {
         if (memory.touch() == Touch.MIRRORED) {
             return memory.contactMs();
         }
-        if (event.position() instanceof SourcePosition.Known known) {
-            return Math.max(known.contactMs(), 0);
-        }
+        // The source keeps the position of an earlier failback, which a drill since then has passed.
+        long ofSource = event.position() instanceof SourcePosition.Known known ? Math.max(known.contactMs(), 0) : 0;
         Position own = memory.lastStop();
-        return own != null && own.sourceClusterId().equals(event.sourceClusterId()) ? Math.max(own.contactMs(), 0) : 0;
+        return own != null && own.sourceClusterId().equals(event.sourceClusterId())
+                ? Math.max(own.contactMs(), ofSource)
+                : ofSource;
     }
 
     @Override
@@ -177,7 +178,10 @@ record PreparingCells(Preparing state, Now now) implements AligningCells {
         Memory memory = core.memory().withSourceEpoch(sle, core.leaderEpoch());
         PlannedCut cut = memory.plannedCut();
         boolean begins = memory.contactMs() == 0 || memory.beginsAnew() || (cut != null && cut.restart());
-        Core seen = core.withMemory(begins ? memory.withContactMs(-now.epochMs()) : memory);
+        boolean consented =
+                !begins && memory.touch() != Touch.MIRRORED && core.desired().overwriteLocal();
+        Core seen =
+                core.withMemory((begins ? memory.withContactMs(-now.epochMs()) : memory).withMayStartOver(consented));
         if (!EpochBlocks.mustRaise(core.leaderEpoch(), sle)) {
             return Entry.mirroring(seen, now, "the log is a prefix of the source's");
         }

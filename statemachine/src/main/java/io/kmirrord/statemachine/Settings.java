@@ -32,7 +32,7 @@ public record Settings(
         History history) {
 
     /** A tombstone outlives two passes of the log cleaner, which rests 15 s after one that found nothing to do. */
-    private static final long SHORTEST_TOMBSTONE_MS = 15_000;
+    public static final long SHORTEST_TOMBSTONE_MS = 15_000;
 
     /** The maximum age of the recorded contact time while the copy is caught up. */
     private static final long CONTACT_MS = 900_000;
@@ -136,6 +136,6 @@ public record Settings(
 
     /** Returns whether a copy that holds all that the source has is to note that again. */
     boolean contactIsDue(Memory memory, long nowMs) {
-        return memory.contactMs() <= 0 || nowMs - memory.contactMs() > CONTACT_MS;
+        return memory.contactMs() <= 0 || memory.mayStartOver() || nowMs - memory.contactMs() > CONTACT_MS;
     }
 }

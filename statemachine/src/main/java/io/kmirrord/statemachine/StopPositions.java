@@ -12,7 +12,8 @@ final class StopPositions {
      * Returns LME and LMO. A generation that never became a copy knows nothing new: the stop before it still holds, as
      * far as the log still reaches.
      */
-    static Position of(PartitionState.Stopping state, long leo, int lastEpoch) {
+    static Position of(PartitionState.Stopping state, Event.HighWatermarkReached end) {
+        long leo = end.leo();
         Memory memory = state.core().memory();
         String cluster = memory.sourceClusterId();
         if (memory.touch() == Touch.MIRRORED && cluster != null) {
@@ -21,7 +22,12 @@ final class StopPositions {
             long backMs =
                     memory.cuts().rewind() == null ? 0 : state.core().settings().consistentWindowMs();
             return new Position(
-                    cluster, lastEpoch, leo, state.stopEpoch(), contactMs > backMs ? contactMs - backMs : contactMs);
+                    cluster,
+                    end.lastEpoch(),
+                    leo,
+                    state.stopEpoch(),
+                    contactMs > backMs ? contactMs - backMs : contactMs,
+                    end.lastBatch());
         }
         @Nullable Position before = memory.lastStop();
         return before == null
@@ -31,6 +37,7 @@ final class StopPositions {
                         before.lme(),
                         Math.min(before.lmo(), leo),
                         state.stopEpoch(),
-                        before.contactMs());
+                        before.contactMs(),
+                        before.lastBatch());
     }
 }

@@ -37,7 +37,7 @@ final class StoppingSteps {
                 : memory.cuts().endingAt(event.leo());
         Stopping at = state.with(state.core().withMemory(memory.withCuts(cuts)));
         Position recorded = state.position();
-        Position position = recorded != null ? recorded : StopPositions.of(at, event.leo(), event.lastEpoch());
+        Position position = recorded != null ? recorded : StopPositions.of(at, event);
         // The first step of this leadership has recorded everything else; only a rewind changes the memory after that.
         boolean known = recorded != null
                 && at.core().target() == null
@@ -122,8 +122,13 @@ final class StoppingSteps {
     static Step overtaken(Stopping state, Now now) {
         Position position = state.position();
         if (position != null) {
-            Position unclean =
-                    new Position(position.sourceClusterId(), position.lme(), position.lmo(), -1, position.contactMs());
+            Position unclean = new Position(
+                    position.sourceClusterId(),
+                    position.lme(),
+                    position.lmo(),
+                    -1,
+                    position.contactMs(),
+                    position.lastBatch());
             return Entry.stopped(state, unclean, now, "a later generation has begun");
         }
         Core core = state.core().next();

@@ -43,7 +43,7 @@ final class ContinuityTest {
     }
 
     private static void requireTruncation(Walk walk, long offset) {
-        assertThat(walk.last().effects()).containsExactly(new Effect.MeasureCut(walk.id(), offset));
+        assertThat(walk.last().effects()).containsExactly(walk.measuring(offset));
     }
 
     private static void requireFailed(Walk walk, FailureCode code) {

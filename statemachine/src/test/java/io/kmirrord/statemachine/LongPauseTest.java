@@ -5,6 +5,7 @@ import static io.kmirrord.statemachine.Walk.desired;
 import static io.kmirrord.statemachine.Walk.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.statemachine.decision.CutLimits;
 import io.kmirrord.statemachine.decision.EpochStart;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.decision.LocalLog;
@@ -45,6 +46,57 @@ final class LongPauseTest {
 
     private static long contactMs(Walk walk) {
         return walk.led().core().memory().contactMs();
+    }
+
+    private static Walk failedBackWithConsent(Settings settings) {
+        return new Walk()
+                .lead(20, new DesiredState(1, 0, Desired.MIRRORING, true, false), settings, null, null)
+                .position(new SourcePosition.Known(5, 60, 77), 5)
+                .fenced()
+                .described(COPY)
+                .result(id -> new Event.EpochAnswered(id, 5, 90))
+                .tail(Tail.EQUAL)
+                .tail(Tail.EQUAL);
+    }
+
+    @Test
+    void theConsentOfAStartCoversOnlyItsFirstCatchUp() {
+        Settings fail = settings(Settings.OnLongPause.FAIL);
+        assertThat(missed(failedBackWithConsent(fail)).state().name()).isEqualTo(StateName.PREPARING);
+
+        Walk caughtUp = failedBackWithConsent(fail).result(id -> new Event.FetchProgressed(id, 90, true));
+        assertThat(caughtUp.recorded().memory().mayStartOver()).isFalse();
+        assertThat(missed(caughtUp).state().name()).isEqualTo(StateName.FAILED);
+    }
+
+    @Test
+    void onlyRecordsThatTheSourceStillHasAreSparedFromTheSalvage() {
+        Settings sparing = new Settings(
+                new CutLimits(100, 1 << 20, CutLimits.SalvageScope.UNREPLICATED),
+                Walk.SETTINGS.retry(),
+                false,
+                Settings.OnGap.CONTINUE,
+                Settings.OnLongPause.FAIL,
+                true,
+                0);
+        LocalLog compacted = new LocalLog(0, 60, 60, List.of(new EpochStart(5, 0)), true, true, List.of());
+        Walk walk = missed(failedBackWithConsent(sparing))
+                .position(new SourcePosition.Absent(), 5)
+                .fenced()
+                .described(compacted);
+        assertThat(walk.last().effects())
+                .containsExactly(new Effect.MeasureCut(walk.id(), 0, Memory.BEGINS_ANEW, true));
+        walk.result(id -> new Event.CutMeasured(id, 500, 5, 0, "", 55));
+        assertThat(walk.last().effects())
+                .containsExactly(new Effect.Salvage(walk.id(), 55, 500, SalvageReason.FULL_COPY));
+
+        Walk history = missed(failedBackWithConsent(sparing))
+                .result(id -> new Event.PositionRead(id, new SourcePosition.Absent(), "source-cluster", 5, 10, 90))
+                .fenced()
+                .described(compacted);
+        assertThat(history.last().effects())
+                .as("the source starts at offset 10")
+                .containsExactly(history.measuring(0));
     }
 
     @Test
@@ -104,7 +156,7 @@ final class LongPauseTest {
                 .described(COPY);
         assertThat(again.last().effects())
                 .as("by a daemon that died before it cut")
-                .containsExactly(new Effect.MeasureCut(again.id(), 0));
+                .containsExactly(again.measuring(0));
         walk.result(id -> new Event.CutDone(id, 0))
                 .result(Event.BarrierReached::new)
                 .tail(Tail.ABSENT);

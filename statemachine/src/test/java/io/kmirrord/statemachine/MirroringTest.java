@@ -188,7 +188,7 @@ final class MirroringTest {
     void aCopyThatTheSourceHasNothingOfAnyMoreIsSavedBeforeItBeginsAnew() {
         Walk walk = Walk.mirroring(Walk.withShrinkDelay()).result(id -> new Event.GapFound(id, 60, 100));
         behindGap(walk, 0, 60, 100);
-        assertThat(walk.last().effects()).endsWith(new Effect.MeasureCut(walk.id(), 0));
+        assertThat(walk.last().effects()).endsWith(walk.measuring(0));
         walk.result(id -> new Event.CutMeasured(id, 600, 5));
         assertThat(walk.last().effects())
                 .containsExactly(new Effect.Salvage(walk.id(), 0, 600, SalvageReason.FULL_COPY));
@@ -203,7 +203,7 @@ final class MirroringTest {
                 .result(id -> new Event.LogStartHeld(id, 7_000, 50))
                 .result(id -> new Event.GapFound(id, 60, 100));
         behindGap(walk, 0, 60, 100, 1_000);
-        assertThat(walk.last().effects()).endsWith(new Effect.MeasureCut(walk.id(), 0));
+        assertThat(walk.last().effects()).endsWith(walk.measuring(0));
     }
 
     @Test

@@ -144,7 +144,7 @@ final class PreparingTest {
                 .described(log(8, new EpochStart(0, 0), new EpochStart(2, 3)))
                 .result(id -> new Event.EpochAnswered(id, 2, 6))
                 .tail(Tail.EQUAL);
-        assertThat(walk.last().effects()).containsExactly(new Effect.MeasureCut(walk.id(), 6));
+        assertThat(walk.last().effects()).containsExactly(walk.measuring(6));
     }
 
     @Test
@@ -177,7 +177,7 @@ final class PreparingTest {
                 .described(log(75, new EpochStart(5, 0), new EpochStart(E, 60)))
                 .result(id -> new Event.EpochAnswered(id, 5, 90))
                 .tail(Tail.EQUAL);
-        assertThat(walk.last().effects()).containsExactly(new Effect.MeasureCut(walk.id(), 60));
+        assertThat(walk.last().effects()).containsExactly(walk.measuring(60));
     }
 
     @Test
@@ -230,7 +230,7 @@ final class PreparingTest {
                 .tail(Tail.DIFFERENT);
         assertThat(walk.last().effects()).containsExactly(new Effect.DescribeLog(walk.id()));
         walk.described(log(60, new EpochStart(5, 0)));
-        assertThat(walk.last().effects()).containsExactly(new Effect.MeasureCut(walk.id(), 0));
+        assertThat(walk.last().effects()).containsExactly(walk.measuring(0));
     }
 
     @Test

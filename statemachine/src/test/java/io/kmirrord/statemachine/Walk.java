@@ -80,6 +80,10 @@ final class Walk {
         return (PartitionState.Led) state;
     }
 
+    Effect measuring(long from) {
+        return new Effect.MeasureCut(id(), from, led().core().memory().contactMs(), false);
+    }
+
     EffectId id() {
         return led().core().effectId();
     }

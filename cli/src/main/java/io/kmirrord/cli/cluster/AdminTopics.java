@@ -128,6 +128,11 @@ final class AdminTopics implements TopicLookup {
     }
 
     @Override
+    public Map<TopicPartition, Long> sizes(Map<TopicPartition, Integer> brokers) {
+        return LogSizes.read(admin, brokers);
+    }
+
+    @Override
     public Map<TopicPartition, Long> uploadedEnds(Collection<TopicPartition> partitions) {
         Map<TopicPartition, Long> ends = LogOffsets.list(admin, partitions, partition -> OffsetSpec.latestTiered());
         ends.values().removeIf(last -> last < 0);

@@ -257,6 +257,15 @@ public final class Destination implements AutoCloseable {
         return topics.brokers();
     }
 
+    /** Returns the lookup of the cluster's topics, which this object closes. */
+    public TopicLookup lookup() {
+        return topics;
+    }
+
+    public String bootstrapServers() {
+        return String.valueOf(config.clientProperties().get("bootstrap.servers"));
+    }
+
     /** Returns the node whose daemon coordinates a mirror, {@link DestinationTopic#NO_LEADER} if none does. */
     public int coordinatorNode(String mirror) {
         return CommandWaits.await(topic.leaders(), limit, "looking up the leaders of the state topic")

@@ -65,6 +65,9 @@ public interface TopicLookup extends AutoCloseable {
      */
     Map<TopicPartition, Long> uploadedEnds(Collection<TopicPartition> partitions);
 
+    /** Returns the sizes in bytes of the replicas on the given brokers. Those that are not reported are left out. Blocks for some seconds at most. */
+    Map<TopicPartition, Long> sizes(Map<TopicPartition, Integer> brokers);
+
     /** Has the brokers check truncations. One that cannot be checked is {@link Obstacle.Kind#UNKNOWN}. Blocks. */
     Map<Truncation, Obstacle> obstacles(List<Truncation> truncations);
 

@@ -36,7 +36,7 @@ public record Divergence(List<Tail> tails, Set<String> unused) {
      *
      * @param from the first offset that was not replicated
      */
-    record Tail(TopicPartition partition, long from, LogOffsets log) {
+    record Tail(TopicPartition partition, long from, long contactMs, LogOffsets log) {
 
         /** Returns the first offset to truncate that retention has left. */
         long first() {
@@ -78,7 +78,10 @@ public record Divergence(List<Tail> tails, Set<String> unused) {
         for (MirrorTopic topic : direction.pending()) {
             for (TopicPartition partition : returned.partitionsOf(topic)) {
                 Tail tail = new Tail(
-                        partition, topic.lmo(partition.partition()), Objects.requireNonNull(onReturned.get(partition)));
+                        partition,
+                        topic.lmo(partition.partition()),
+                        topic.contactMs(partition.partition()),
+                        Objects.requireNonNull(onReturned.get(partition)));
                 if (tail.log().end() > tail.first()) {
                     tails.add(tail);
                 }
@@ -140,7 +143,7 @@ public record Divergence(List<Tail> tails, Set<String> unused) {
                 tail.partition().toString(),
                 tail.first() == tail.log().start()
                         ? TruncationForecast.WHOLE_LOG
-                        : Objects.requireNonNull(checked.get(truncation))));
+                        : Objects.requireNonNull(checked.get(truncation)).writtenAfter(tail.contactMs())));
         return new TruncationForecast(found);
     }
 

@@ -4,6 +4,7 @@ package io.kmirrord.cli.failback;
 import io.kmirrord.bridge.truncation.TruncationForecast;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.plan.FromScratch;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.report.ChangeReport;
@@ -37,6 +38,8 @@ public record FailbackPlan(
         OlderRecords older,
         List<String> uploaded,
         TruncationForecast forecast,
+        ExpiredTombstones tombstones,
+        FromScratch fromScratch,
         Optional<Set<String>> liveGroups) {
 
     private static final int MOST_PARTITIONS = 100;
@@ -49,7 +52,7 @@ public record FailbackPlan(
      * @param loss the value of {@code --confirm-loss}
      * @param active the value of {@code --active}
      */
-    public record Consent(long loss, Optional<String> active) {}
+    public record Consent(long loss, Optional<String> active, boolean overwriteLocal) {}
 
     private String active() {
         return direction.active().name();
@@ -127,6 +130,11 @@ public record FailbackPlan(
         if (divergence.records() > 0 && consent.loss() != divergence.records()) {
             flags.add("--confirm-loss " + divergence.records());
         }
+        if ((fromScratch.needsConsent()
+                        || (fromScratch.emptiesLogs() && fromScratch.expired().isEmpty() && !flags.isEmpty()))
+                && !consent.overwriteLocal()) {
+            flags.add("--overwrite-local");
+        }
         return flags.isEmpty()
                 ? Optional.empty()
                 : Optional.of(condition + "run failback with " + String.join(" ", flags) + " for the same topics");
@@ -145,6 +153,7 @@ public record FailbackPlan(
                     .forEach((key, text) -> lines.append(System.lineSeparator() + "  " + key + ": " + text));
             throw CliError.FAILBACK_UNCONFIRMED.withRemedy(missing.get(), mirror, String.join("; ", steps()), lines);
         }
+        fromScratch.require("failback", mirror, consent.overwriteLocal());
     }
 
     /** Returns the groups for which the daemon may reject the truncation; none if nothing is truncated or they are unknown. */
@@ -163,6 +172,7 @@ public record FailbackPlan(
             }
             steps.add(
                     "replicate " + Texts.some(reverse.includes().texts()) + " from " + active() + " to " + returned());
+            steps.addAll(fromScratch.steps());
         }
         return steps;
     }
@@ -201,6 +211,7 @@ public record FailbackPlan(
             tails.put(OTHERS, Plural.of(others, "other partition"));
         }
         tails.putAll(forecast.details());
+        tails.putAll(fromScratch.details());
         return tails;
     }
 
@@ -268,6 +279,7 @@ public record FailbackPlan(
         notes.addAll(direction.notes());
         notes.addAll(reverse.notes());
         notes.addAll(older.notes());
+        notes.addAll(tombstones.notes());
         return notes;
     }
 }

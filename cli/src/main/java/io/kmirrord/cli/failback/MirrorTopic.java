@@ -58,6 +58,12 @@ record MirrorTopic(MirrorSnapshot mirror, DesiredTopic desired) {
         return position == null ? 0 : Math.max(0, position.lmo());
     }
 
+    /** Returns when the partition last had all records of its source; 0 if that is unknown. */
+    long contactMs(int partition) {
+        Position position = position(partition);
+        return position == null ? 0 : position.contactMs();
+    }
+
     /** Returns the offset of the first client write after the stop. */
     long openedAt(int partition) {
         Recorded stop = states().get(partition);

@@ -187,6 +187,10 @@ public enum CliError {
             2033,
             "mirror '%s' has no drill of %s, and nothing was changed",
             "run `mirrorctl history {1:MIRROR}` to see how the topics were stopped. After a real failover, see docs/runbooks/failback.md"),
+    FROM_SCRATCH(
+            2034,
+            "the %s of mirror '%s' must replicate topics from scratch, and nothing was changed: %s",
+            "retry with --overwrite-local; these topics are incomplete on the standby until they have caught up"),
     NO_RECOVERY_POINT(
             2040,
             "cannot fail over mirror '%s' consistently, and nothing was changed%s: %s",

@@ -120,6 +120,10 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
         Set<String> topics =
                 report.partitions().stream().map(PartitionResult::topic).collect(Collectors.toSet());
         Evidence opened = known.with(seen.evidence(topics::contains).partitions(), known.coverage());
+        if (check.move() == Move.FAILOVER && !toleratesMissing(report)) {
+            report = DeadlineNotice.addTo(
+                    report, destination, after, topics, check.call().clock().millis());
+        }
         Result result = withDetails(report, StopDetails.of(after, goals, opened), topics, missing(report, known));
         return new Result(gaps(opened).after(withUnfinished(result.report(), seen, opened)), result.recorded());
     }

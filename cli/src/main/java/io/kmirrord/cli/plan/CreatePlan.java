@@ -8,6 +8,7 @@ import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -51,10 +52,12 @@ public record CreatePlan(
      */
     public CreatePlan forDaemonsOf(StateView view, long nowMs) {
         Map<String, String> known = new TreeMap<>(config);
-        return known.remove(MirrorSettings.FETCH_INTERVAL) == null
-                        || DefinitionLimits.olderDaemons(view, nowMs).isEmpty()
-                ? this
-                : new CreatePlan(mirror, known, includes, excludes, Editions.WITHOUT_ROUNDS);
+        if (!DefinitionLimits.daemonsWithout(view, Rehearsal.CAPABILITY, nowMs).isEmpty()) {
+            known.remove(MirrorSettings.SALVAGE_SCOPE);
+        }
+        boolean withoutRounds = !DefinitionLimits.olderDaemons(view, nowMs).isEmpty()
+                && known.remove(MirrorSettings.FETCH_INTERVAL) != null;
+        return new CreatePlan(mirror, known, includes, excludes, withoutRounds ? Editions.WITHOUT_ROUNDS : edition);
     }
 
     /** Returns the mirror as the daemons are to check it. */

@@ -67,24 +67,17 @@ public final class DefinitionLimits {
         Map<String, String> changed = new TreeMap<>(next.config());
         present.ifPresent(stored -> changed.entrySet().removeAll(stored.config().entrySet()));
         requireLengths(key.mirror(), changed);
-        List<String> older = olderDaemons(view, next.atMs());
         for (String setting : NEWER_SETTINGS) {
-            if (changed.containsKey(setting) && !older.isEmpty()) {
-                throw CliError.BAD_SETTINGS.withRemedy(
-                        "upgrade these daemons, then retry",
-                        key.mirror(),
-                        " " + setting + " is unknown to the daemons on these nodes, which would stop replicating: "
-                                + Texts.some(older));
+            if (changed.containsKey(setting)) {
+                requireKnown(key.mirror(), setting, olderDaemons(view, next.atMs()));
             }
         }
-        List<String> withoutTopics = daemonsWithout(view, Rehearsal.CAPABILITY, next.atMs());
-        if (Precaution.dismissed(changed).contains(Precaution.TOPICS) && !withoutTopics.isEmpty()) {
-            throw CliError.BAD_SETTINGS.withRemedy(
-                    "upgrade these daemons, then retry",
-                    key.mirror(),
-                    " the item topics of " + Precaution.DISMISSED
-                            + " is unknown to the daemons on these nodes, which would stop replicating: "
-                            + Texts.some(withoutTopics));
+        List<String> before06 = daemonsWithout(view, Rehearsal.CAPABILITY, next.atMs());
+        if (Precaution.dismissed(changed).contains(Precaution.TOPICS)) {
+            requireKnown(key.mirror(), "the item topics of " + Precaution.DISMISSED, before06);
+        }
+        if (changed.containsKey(MirrorSettings.SALVAGE_SCOPE)) {
+            requireKnown(key.mirror(), MirrorSettings.SALVAGE_SCOPE, before06);
         }
         long before = present.map(stored -> bytesOnceStarted(key, stored)).orElse(0L);
         long after = bytesOnceStarted(key, next);
@@ -98,6 +91,16 @@ public final class DefinitionLimits {
         // The removal of an oversized value is the remedy for an exceeded quota.
         if (after > before / 2) {
             StateQuota.of(view, key.mirror(), next.atMs()).require();
+        }
+    }
+
+    private static void requireKnown(String mirror, String setting, List<String> olderNodes) {
+        if (!olderNodes.isEmpty()) {
+            throw CliError.BAD_SETTINGS.withRemedy(
+                    "upgrade these daemons, then retry",
+                    mirror,
+                    " " + setting + " is unknown to the daemons on these nodes, which would stop replicating: "
+                            + Texts.some(olderNodes));
         }
     }
 

@@ -15,10 +15,12 @@ import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,6 +127,20 @@ public record StartRequestPlan(
                 .filter(topic -> (includes.isEmpty() || includes.matches(topic)) && !excludes.matches(topic))
                 .sorted()
                 .toList();
+    }
+
+    /** Returns the failed partitions that {@code --overwrite-local} lets start from scratch. */
+    public Set<TopicPartition> emptied(StateView view) {
+        MirrorSnapshot facts = MirrorSnapshot.of(view, mirror);
+        Set<TopicPartition> emptied = new HashSet<>();
+        consents(facts)
+                .forEach(topic -> facts.statesOf(topic.topicId()).forEach((partition, state) -> {
+                    Failure failure = state.failure();
+                    if (overwriteLocal && failure != null && EMPTIED_BY_CONSENT.contains(failure.code())) {
+                        emptied.add(new TopicPartition(topic.topic(), partition));
+                    }
+                }));
+        return emptied;
     }
 
     private String consentText() {

@@ -133,6 +133,8 @@ record FindingReport(
                         + RecoverySearch.text(mirror.evidence(), finding.reason())
                                 .map(reason -> " (" + reason + ")")
                                 .orElse("");
+            case FAILBACK_DEADLINE ->
+                Plural.of(finding.count(), "compacted topic") + " near the deadline of an incremental failback";
             case WRITTEN_AT_SOURCE -> Plural.of(finding.count(), "stopped topic") + " still written on the source";
             case DISCOVERY_STALE ->
                 finding.ageMs() < 0

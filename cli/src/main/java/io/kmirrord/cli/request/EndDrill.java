@@ -9,7 +9,8 @@ import io.kmirrord.cli.report.Report;
 import io.kmirrord.statetopic.TopicPatterns;
 
 /** A request to remove the test records of a drill and resume mirroring. */
-public record EndDrill(ChangeMode mode, TopicPatterns topics, boolean confirmConsumers) implements Request<Report> {
+public record EndDrill(ChangeMode mode, TopicPatterns topics, boolean confirmConsumers, boolean overwriteLocal)
+        implements Request<Report> {
 
     public static final Syntax<EndDrill> SYNTAX = Syntax.of(
             EndDrill::of,
@@ -17,6 +18,7 @@ public record EndDrill(ChangeMode mode, TopicPatterns topics, boolean confirmCon
             Parameter.flag(
                     Field.CONFIRM_CONSUMERS,
                     "Allow the truncation although groups with active members consume the partitions on the destination. Those consumers can skip or reread records."),
+            Start.FROM_SCRATCH,
             Parameter.NO_WAIT.hidden(),
             Parameter.TIMEOUT,
             Parameter.DRY_RUN,
@@ -25,11 +27,15 @@ public record EndDrill(ChangeMode mode, TopicPatterns topics, boolean confirmCon
 
     private static EndDrill of(Arguments given) {
         given.reject(EndDrillRun.VERB, Field.NO_WAIT);
-        return new EndDrill(given.mode(), given.patterns(Field.TOPICS), given.has(Field.CONFIRM_CONSUMERS));
+        return new EndDrill(
+                given.mode(),
+                given.patterns(Field.TOPICS),
+                given.has(Field.CONFIRM_CONSUMERS),
+                given.has(Field.OVERWRITE_LOCAL));
     }
 
     @Override
     public Report run(Invocation call, LazyState state, Consent consent) {
-        return new EndDrillRun(call, mode, topics, confirmConsumers).carryOut(state.get(), consent);
+        return new EndDrillRun(call, mode, topics, confirmConsumers, overwriteLocal).carryOut(state.get(), consent);
     }
 }

@@ -36,6 +36,7 @@ public record Failback(
                     Field.ACTIVE,
                     "NAME",
                     "The named cluster that the applications use. Required unless only that cluster was written after the failover, and no group consumes the topics on the other one."),
+            Start.FROM_SCRATCH,
             Parameter.ACCEPT,
             Parameter.TOPICS,
             Parameter.ALL);
@@ -62,7 +63,10 @@ public record Failback(
                 given.patterns(Field.TOPICS),
                 given.text(Field.PEER),
                 given.text(Field.SOURCE),
-                new FailbackPlan.Consent(given.number(Field.CONFIRM_LOSS).orElse(0L), given.text(Field.ACTIVE)),
+                new FailbackPlan.Consent(
+                        given.number(Field.CONFIRM_LOSS).orElse(0L),
+                        given.text(Field.ACTIVE),
+                        given.has(Field.OVERWRITE_LOCAL)),
                 given.accepted(),
                 given.has(Field.CONFIRM_CONSUMERS));
     }

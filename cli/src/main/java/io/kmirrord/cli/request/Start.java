@@ -34,6 +34,10 @@ public record Start(
             "RECORDS",
             "Allow up to this many records that were written on the destination to be salvaged and then truncated. A rejected start and --dry-run report the number.");
 
+    static final Parameter FROM_SCRATCH = Parameter.flag(
+            Field.OVERWRITE_LOCAL,
+            "Allow partitions that cannot continue from their last common record to be salvaged, emptied and replicated from scratch.");
+
     public static final Syntax<Start> SYNTAX = Syntax.of(
             Start::of,
             Parameter.TOPICS,
@@ -83,7 +87,9 @@ public record Start(
                 call,
                 state,
                 (run, plan) -> mode.dryRun()
-                        ? run.preview(plan).report("start")
+                        ? run.preview(plan)
+                                .report("start")
+                                .with(List.of(), run.fromScratch(plan).details())
                         : reminded(call, state, run.start(plan, List.of())));
     }
 

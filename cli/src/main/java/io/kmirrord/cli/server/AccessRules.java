@@ -56,8 +56,8 @@ record AccessRules(Permissions caller, String mirror) {
                 .forEach(field -> requireWithinMirror(!input.has(field), "change patterns"));
         Stream.concat(input.settings().keySet().stream(), input.list(Field.UNSET).stream())
                 .forEach(key -> requireWithinMirror(OWNER_SETTINGS.contains(key), "change " + key));
-        // The rate is load on the source, and the consumers can be another team's.
-        Stream.of(Field.RATE, Field.CONFIRM_CONSUMERS)
+        // The rate and a replication from scratch are load on the source, and the consumers can be another team's.
+        Stream.of(Field.RATE, Field.CONFIRM_CONSUMERS, Field.OVERWRITE_LOCAL)
                 .forEach(field ->
                         requireWithinMirror(!input.has(field), input.route().verb() + " with " + field.key));
         Set<String> named = new HashSet<>(input.list(Field.TOPICS));
@@ -85,7 +85,7 @@ record AccessRules(Permissions caller, String mirror) {
         List<String> names = input.has(Field.TOPICS) ? input.list(Field.TOPICS) : includes;
         boolean stopped = facts.topics().values().stream().allMatch(topic -> topic.state() == Desired.STOPPED);
         // Only an administrator can read what these confirm.
-        Stream.of(Field.OVERWRITE_LOCAL, Field.REPLACE_EMPTY, Field.CONFIRM_CUT, Field.CONFIRM_LOSS)
+        Stream.of(Field.REPLACE_EMPTY, Field.CONFIRM_CUT, Field.CONFIRM_LOSS)
                 .forEach(field -> requireWithinMirror(!input.has(field), "start with " + field.key));
         requireWithinMirror(!input.has(Field.EXCLUDE), "change patterns");
         requireWithinMirror(names.stream().allMatch(Names::isTopic), "start patterns instead of named topics");

@@ -70,6 +70,8 @@ public final class FakeCluster {
     public final Map<TopicPartition, LogOffsets> offsets = new HashMap<>();
 
     public final Map<TopicPartition, Long> uploaded = new HashMap<>();
+
+    public final Map<TopicPartition, Long> sizes = new HashMap<>();
     /** The result of every truncation check. */
     public Obstacle obstacle = Obstacle.NONE;
     /** The topics whose configs can be read. */
@@ -259,6 +261,13 @@ public final class FakeCluster {
         @Override
         public Map<Truncation, Obstacle> obstacles(List<Truncation> truncations) {
             return truncations.stream().collect(Collectors.toMap(one -> one, one -> obstacle));
+        }
+
+        @Override
+        public Map<TopicPartition, Long> sizes(Map<TopicPartition, Integer> leaders) {
+            Map<TopicPartition, Long> found = new HashMap<>(sizes);
+            found.keySet().retainAll(leaders.keySet());
+            return found;
         }
 
         @Override

@@ -128,7 +128,8 @@ public final class Samples {
                 0,
                 -1,
                 OffsetGaps.NONE,
-                Continuity.NONE);
+                Continuity.NONE,
+                false);
         return record(mirror, topic, partition, recorded(StateName.MIRRORING, generation, 30, memory, null, 0, -1));
     }
 

@@ -105,7 +105,8 @@ final class ReadinessCommandTest {
                             List.of(),
                             List.of(),
                             new Rehearsal(List.of(requestId), faults),
-                            BridgeCondition.NONE)));
+                            BridgeCondition.NONE,
+                            -1)));
         }
     }
 

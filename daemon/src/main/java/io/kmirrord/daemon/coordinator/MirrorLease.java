@@ -18,6 +18,7 @@ import io.kmirrord.daemon.coordinator.requests.SyncNowJob;
 import io.kmirrord.daemon.coordinator.topics.Claims;
 import io.kmirrord.daemon.coordinator.topics.DiscoveryJob;
 import io.kmirrord.daemon.coordinator.topics.StartJob;
+import io.kmirrord.daemon.coordinator.watch.FailbackDeadlines;
 import io.kmirrord.daemon.coordinator.watch.FewerReplicas;
 import io.kmirrord.daemon.coordinator.watch.InSyncCheck;
 import io.kmirrord.daemon.coordinator.watch.LineageWatch;
@@ -27,6 +28,7 @@ import io.kmirrord.daemon.coordinator.watch.MissingUsers;
 import io.kmirrord.daemon.coordinator.watch.OrphanedLimits;
 import io.kmirrord.daemon.coordinator.watch.PeriodicCheck;
 import io.kmirrord.daemon.coordinator.watch.RepairedTopics;
+import io.kmirrord.daemon.coordinator.watch.SourceTombstones;
 import io.kmirrord.daemon.coordinator.watch.SourceWrites;
 import io.kmirrord.daemon.coordinator.watch.SwitchoverWatch;
 import io.kmirrord.daemon.shard.TaskThread;
@@ -154,6 +156,8 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     }
 
     private void scheduleChecks() {
+        topics.after(FIRST, regular("check of tombstone retention", new SourceTombstones(calls)::run));
+        drift.after(FIRST, request("check of failback deadlines", new FailbackDeadlines(calls)::run));
         for (PeriodicCheck<?> check : List.of(
                 new PeriodicCheck<>(calls, LostBeginnings.SUBJECT, new LostBeginnings(calls)),
                 new PeriodicCheck<>(calls, FewerReplicas.SUBJECT, new FewerReplicas(calls)),

@@ -149,12 +149,12 @@ final class BridgeEffects {
      * Returns why compaction prevents a truncation; empty if it does not. Fails if the truncation has to wait. An unreachable replica is
      * no obstacle yet, because the bridge checks again before it truncates.
      */
-    CompletableFuture<String> compaction(MirrorPartition partition, long offset, CutContent content) {
+    CompletableFuture<String> compaction(MirrorPartition partition, long offset, long contactMs, CutContent content) {
         Request request =
                 new Request.CheckTruncations(List.of(partition.bridgeId().truncatedTo(offset)));
         return bridge.send(request, Response.Obstacles.class)
                 .thenApply(response -> {
-                    Obstacle found = response.obstacles().get(0);
+                    Obstacle found = response.obstacles().get(0).writtenAfter(contactMs);
                     if (found.kind() == Obstacle.Kind.WAITS) {
                         throw new CompletionException(new EffectFailure(
                                 FailureCode.REPLICAS_LAG, "the partition cannot be truncated yet: " + found.reason()));
@@ -263,7 +263,8 @@ final class BridgeEffects {
                     .orElseGet(() -> await(partition, id, log.logEndOffset())
                             .thenCompose(awaited -> describeLight(partition.bridgeId()))
                             .thenApply(
-                                    now -> boundary(fence, partition, id, now).orElseGet(() -> reached(id, now))));
+                                    now -> boundary(fence, partition, id, now).orElseGet(() -> reached(id, now))))
+                    .thenCompose(end -> StopBatch.addTo(end, this, partition, log));
         });
     }
 

@@ -122,9 +122,11 @@ final class Effects {
         return source.confirmTopic(partition);
     }
 
-    /** See {@link SourceEffects#tombstonesLastMs(MirrorPartition)}. */
-    CompletableFuture<Long> tombstonesLastMs(MirrorPartition partition) {
-        return source.tombstonesLastMs(partition);
+    /** See {@link TombstoneDeadline#read}. */
+    CompletableFuture<TombstoneDeadline> tombstoneDeadline(MirrorPartition partition, TombstoneDeadline.Lag lag) {
+        return states.tombstones(partition)
+                .thenCompose(seen -> source.source(partition)
+                        .thenCompose(mirror -> TombstoneDeadline.read(mirror, partition, seen, lag)));
     }
 
     private CompletableFuture<Event> answered(MirrorPartition partition, Effect effect, Cancellation cancellation) {
@@ -153,12 +155,8 @@ final class Effects {
                     .thenCompose(settled -> controller.openPartition(partition, it));
         }
         if (effect instanceof Effect.MeasureCut it) {
-            return salvage.measure(partition, it.fromOffset(), cancellation)
-                    .thenCompose(content -> local.compaction(partition, it.fromOffset(), content)
-                            .thenCombine(
-                                    source.nextEpoch(partition, it.fromOffset()),
-                                    (compaction, epoch) -> new Event.CutMeasured(
-                                            it.id(), content.bytes(), epoch, content.ownOffsets(), compaction)));
+            return (it.sparesCommon() ? source.commonEnd(partition) : CompletableFuture.completedFuture(0L))
+                    .thenCompose(spared -> measure(partition, it, Math.max(0, spared), cancellation));
         }
         if (effect instanceof Effect.Salvage it) {
             return source.clusterId(partition)
@@ -169,6 +167,21 @@ final class Effects {
                     });
         }
         return onLog(partition, effect, cancellation);
+    }
+
+    private CompletableFuture<Event> measure(
+            MirrorPartition partition, Effect.MeasureCut effect, long sparedBelow, Cancellation cancellation) {
+        return salvage.measure(partition, Math.max(effect.fromOffset(), sparedBelow), cancellation)
+                .thenCompose(content -> local.compaction(partition, effect.fromOffset(), effect.contactMs(), content)
+                        .thenCombine(
+                                source.nextEpoch(partition, effect.fromOffset()),
+                                (compaction, epoch) -> new Event.CutMeasured(
+                                        effect.id(),
+                                        content.bytes(),
+                                        epoch,
+                                        content.ownOffsets(),
+                                        compaction,
+                                        sparedBelow)));
     }
 
     private CompletableFuture<Event> onLog(MirrorPartition partition, Effect effect, Cancellation cancellation) {

@@ -18,17 +18,20 @@ import java.util.function.Supplier;
  * @param local returns the first local batch that ends at or above an offset; empty if it is only in tiered storage
  * @param source returns the same of the source; empty outside of its log
  * @param sourceStart returns the source's log start offset
+ * @param recorded returns the last batch that the source mirrored from this cluster, which it may have removed since
  */
 record LogComparison(
         LongFunction<CompletableFuture<Optional<BatchHeader>>> local,
         LongFunction<CompletableFuture<Optional<BatchHeader>>> source,
-        Supplier<CompletableFuture<Long>> sourceStart) {
+        Supplier<CompletableFuture<Long>> sourceStart,
+        Supplier<CompletableFuture<Optional<BatchHeader>>> recorded) {
 
     /** Compares the offsets from {@code start} to {@code end}, exclusive, of a local log that has some of them. */
     CompletableFuture<LastBatch> between(long start, long end) {
         BatchSearch search = BatchSearch.of(start, end);
         return local.apply(search.offset())
                 .thenCompose(last -> step(search, last)
+                        .thenCompose(first -> orRecorded(search, first, last))
                         .thenCompose(this::finish)
                         .thenApply(done -> new LastBatch(tail(done), last.orElse(null), done.commonEnd())));
     }
@@ -47,6 +50,20 @@ record LogComparison(
                 .thenCompose(next -> next.isPresent() && next.get().baseOffset() >= end
                         ? between(start, from).thenApply(last -> last.tail() == Tail.EQUAL)
                         : completedFuture(false));
+    }
+
+    /** Repeats the first step with the recorded batch, if the source's log has not decided it. */
+    private CompletableFuture<BatchSearch> orRecorded(
+            BatchSearch search, BatchSearch first, Optional<BatchHeader> last) {
+        if (tail(first) != Tail.ABSENT || last.isEmpty() || last.get().baseOffset() >= search.high()) {
+            return completedFuture(first);
+        }
+        BatchHeader ours = last.get();
+        return recorded.get()
+                .thenApply(found -> found.filter(theirs -> theirs.nextOffset() > ours.baseOffset()
+                                && LastBatch.compare(ours, theirs) != Tail.ABSENT)
+                        .map(theirs -> compared(search, ours, theirs))
+                        .orElse(first));
     }
 
     private static Tail tail(BatchSearch done) {

@@ -172,6 +172,12 @@ final class MirrorSource {
         return positions.of(client, new MirrorPartition(partition.id(), sourceName(partition.topic())));
     }
 
+    /** See {@link ReverseMirrors#evidence}. Fails if the source's state topic cannot be read. */
+    CompletableFuture<Optional<ReverseMirrors.StopEvidence>> stopEvidence(MirrorPartition partition) {
+        return state((view, own) -> ReverseMirrors.evidence(view, own, sourceName(partition.topic()), partition.id()))
+                .thenApply(found -> found.flatMap(evidence -> evidence));
+    }
+
     /** By which mirrors the source has topics, by topic; those that it has of its own are left out. */
     CompletableFuture<Map<String, List<Hop>>> upstream(Map<String, UUID> topics) {
         return positions.upstream(client, sourceNames(topics)).thenApply(this::localNames);

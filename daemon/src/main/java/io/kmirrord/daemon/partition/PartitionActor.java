@@ -9,13 +9,13 @@ import io.kmirrord.daemon.replication.CopyReport;
 import io.kmirrord.daemon.replication.CopyRunner;
 import io.kmirrord.daemon.replication.MirrorCopies;
 import io.kmirrord.daemon.replication.Progress;
+import io.kmirrord.daemon.replication.Tombstones;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.source.PartitionFailures;
 import io.kmirrord.statemachine.Core;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Event;
-import io.kmirrord.statemachine.LongPause;
 import io.kmirrord.statemachine.Machine;
 import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.Now;
@@ -84,8 +84,7 @@ final class PartitionActor {
     private boolean waitsAtGap;
     private long reportedMs;
     private boolean reportedLevel;
-    /** The tombstone retention of the source, if it was read since the copy last caught up; 0 if not. */
-    private long tombstonesMs;
+    private final TombstoneGuard tombstones;
 
     private CopyAge age = new CopyAge(-1);
     private Allowance allowance = new Allowance();
@@ -118,6 +117,7 @@ final class PartitionActor {
         this.causes = causes;
         this.nowMs = nowMs;
         this.random = random;
+        tombstones = new TombstoneGuard(queue, lag -> effects.tombstoneDeadline(partition, lag), nowMs);
         state = new PartitionState.Unknown(partition.id());
         line = new EffectQueue(queue, this::run, PartitionActor::failure, this::handle, partition, observer);
         reauthentication =
@@ -164,6 +164,7 @@ final class PartitionActor {
             observed = SourceEnd.UNKNOWN;
             age = new CopyAge(-1);
             logStart.reset();
+            tombstones.reset();
         } else if (state.name() == StateName.STOPPED) {
             // The next generation may have another source.
             allowance = new Allowance();
@@ -286,7 +287,7 @@ final class PartitionActor {
                             memory.highestSourceEpoch(),
                             memory.continuity()),
                     allowance,
-                    this::tombstonesMayBeGone,
+                    new Tombstones(this::tombstonesMayBeGone, this::checkTombstones),
                     report -> reported(start, report));
             return Optional.empty();
         });
@@ -312,12 +313,7 @@ final class PartitionActor {
         } else if (report instanceof CopyReport.Progressed progressed) {
             progressed(id, progressed);
         } else if (report instanceof CopyReport.TombstonesMissed missed) {
-            long mine = copyTurn;
-            queue.then(effects.tombstonesLastMs(partition), (lastMs, problem) -> {
-                if (mine == copyTurn) {
-                    tombstonesMissed(start, missed.offset(), lastMs, problem);
-                }
-            });
+            tombstonesMissed(start, missed.offset());
         } else if (report instanceof CopyReport.EpochSeen seen) {
             handle(new Event.SourceEpochSeen(id, seen.sourceLeaderEpoch()));
         } else if (report instanceof CopyReport.Diverged diverged) {
@@ -376,7 +372,7 @@ final class PartitionActor {
     private void progressed(EffectId id, CopyReport.Progressed progressed) {
         long now = nowMs.getAsLong();
         if (progressed.level()) {
-            tombstonesMs = 0;
+            tombstones.reset();
         }
         boolean becameLevel = progressed.level() && !reportedLevel;
         long every = progressed.level() ? LEVEL_EVERY_MS : PROGRESS_EVERY_MS;
@@ -388,27 +384,29 @@ final class PartitionActor {
     }
 
     private boolean tombstonesMayBeGone() {
-        if (!(state instanceof PartitionState.Led led)) {
-            return false;
-        }
-        long contactMs = Math.max(age.levelMs(), Math.abs(led.core().memory().contactMs()));
-        return led.core().settings().tombstonesMayBeGone(contactMs, tombstonesMs, nowMs.getAsLong());
+        return state instanceof PartitionState.Led led && tombstones.mayBeGone(led.core(), age.levelMs());
+    }
+
+    private CompletableFuture<Optional<Failure>> checkTombstones(long offset) {
+        return state instanceof PartitionState.Led led
+                ? tombstones.check(led.core(), age.levelMs(), offset)
+                : CompletableFuture.completedFuture(Optional.empty());
     }
 
     /** Goes on where tombstones last longer at the source than this copy was behind. */
-    private void tombstonesMissed(
-            Effect.StartFetcher start, long offset, @Nullable Long lastMs, @Nullable Throwable problem) {
-        if (lastMs == null) {
-            handle(new Event.EffectFailed(start.id(), failure(Objects.requireNonNull(problem))));
-            return;
-        }
-        tombstonesMs = lastMs;
-        if (state instanceof PartitionState.Led led && tombstonesMayBeGone()) {
-            handle(new Event.EffectFailed(
-                    start.id(), LongPause.failure(led.core().memory(), offset, lastMs, nowMs.getAsLong())));
-        } else {
-            CompletableFuture<?> unused = start(start);
-        }
+    private void tombstonesMissed(Effect.StartFetcher start, long offset) {
+        long mine = copyTurn;
+        queue.then(checkTombstones(offset), (expired, problem) -> {
+            if (mine != copyTurn) {
+                return;
+            }
+            Failure failure = expired == null ? failure(Objects.requireNonNull(problem)) : expired.orElse(null);
+            if (failure == null) {
+                CompletableFuture<?> unused = start(start);
+            } else {
+                handle(new Event.EffectFailed(start.id(), failure));
+            }
+        });
     }
 
     private static Failure failure(Throwable problem) {

@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.Suspicion;
+import io.kmirrord.statemachine.view.TombstoneHistory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -97,6 +98,24 @@ final class ReverseMirrors {
                 .max(Comparator.comparingLong(stop -> stop.desired().generation()))
                 .<SourcePosition>map(stop -> stop.known(view, partition))
                 .orElseGet(SourcePosition.Absent::new);
+    }
+
+    /** Evidence that the source has recorded since it stopped mirroring a partition from this cluster. */
+    record StopEvidence(Position position, TombstoneHistory tombstones) {}
+
+    /** Returns the evidence of the latest stop; empty if the source has never mirrored the partition from this cluster. */
+    static Optional<StopEvidence> evidence(StateView view, String ownClusterId, String topic, PartitionId partition) {
+        return view.desiredByMirrors(topic).stream()
+                .filter(desired -> desired.state() == Desired.STOPPED)
+                .sorted(Comparator.comparingLong(StateView.DesiredTopic::generation)
+                        .reversed())
+                .flatMap(desired -> view
+                        .partition(new PartitionId(desired.mirror(), partition.topicId(), partition.partition()))
+                        .map(Recorded::position)
+                        .filter(position -> isOf(position, ownClusterId))
+                        .map(position -> new StopEvidence(position, TombstoneHistory.afterStop(view, desired)))
+                        .stream())
+                .findFirst();
     }
 
     private static boolean isOf(@Nullable Position stop, String clusterId) {

@@ -7,8 +7,6 @@ import io.kmirrord.daemon.replication.Blockers;
 import io.kmirrord.daemon.replication.LastBatch;
 import io.kmirrord.daemon.source.PartitionFailures;
 import io.kmirrord.daemon.source.SourceTopic;
-import io.kmirrord.daemon.sync.configs.ConfigAnswer;
-import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.protocol.BatchHeader;
 import io.kmirrord.protocol.EpochEnd;
 import io.kmirrord.protocol.EpochQuery;
@@ -23,23 +21,17 @@ import io.kmirrord.statemachine.decision.FailureCode;
 import io.netty.buffer.Unpooled;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Effects that ask the source, some of them about the local log too. Thread-safe. */
 final class SourceEffects {
     private static final Logger LOG = LoggerFactory.getLogger(SourceEffects.class);
-
-    /** Kafka's default of {@code delete.retention.ms}. */
-    private static final long DEFAULT_TOMBSTONES_MS = 86_400_000;
 
     private final BridgeEffects local;
     private final Function<String, CompletableFuture<MirrorSource>> sources;
@@ -147,7 +139,7 @@ final class SourceEffects {
                                 : Optional.of(source.clusterId()));
     }
 
-    private CompletableFuture<MirrorSource> source(MirrorPartition partition) {
+    CompletableFuture<MirrorSource> source(MirrorPartition partition) {
         return sources.apply(partition.id().mirror());
     }
 
@@ -286,37 +278,19 @@ final class SourceEffects {
                                 () -> earliest(
                                         source,
                                         name(partition),
-                                        partition(topic, partition).epoch()))));
+                                        partition(topic, partition).epoch()),
+                                () -> StopBatch.read(source, partition))));
+    }
+
+    /** Returns the offset after the last local batch that is equal on the source; -1 if there is none. */
+    CompletableFuture<Long> commonEnd(MirrorPartition partition) {
+        return compareBelow(partition, Effect.CompareTail.LOG_END).thenApply(LastBatch::commonEnd);
     }
 
     private CompletableFuture<Optional<BatchHeader>> localBatchAt(MirrorPartition partition, long offset) {
         return local.readIfLocal(partition, offset, MirrorSource.ONE_BATCH)
                 .thenApply(records -> RecordBatches.headers(Unpooled.wrappedBuffer(records.records())).stream()
                         .findFirst());
-    }
-
-    /**
-     * Asks the source how long a tombstone of the topic lasts: its {@code delete.retention.ms} there, Kafka's default where our
-     * principal may not know it; for ever where the topic is not compacted.
-     */
-    CompletableFuture<Long> tombstonesLastMs(MirrorPartition partition) {
-        return source(partition)
-                .thenCompose(source -> source.admin().configs().read(Set.of(partition.topic())))
-                .thenApply(answers -> tombstonesLastMs(answers.get(partition.topic())));
-    }
-
-    static long tombstonesLastMs(@Nullable ConfigAnswer answer) {
-        TopicConfigs configs = answer == null ? null : answer.configs();
-        if (configs == null) {
-            return DEFAULT_TOMBSTONES_MS;
-        }
-        String policy = configs.effective(TopicConfig.CLEANUP_POLICY_CONFIG);
-        if (policy != null && !policy.contains(TopicConfig.CLEANUP_POLICY_COMPACT)) {
-            // Its cleaner removes nothing: what is missing was never there, as in a copy with a gap.
-            return Long.MAX_VALUE;
-        }
-        String value = configs.effective(TopicConfig.DELETE_RETENTION_MS_CONFIG);
-        return value == null || !value.matches("[0-9]{1,18}") ? DEFAULT_TOMBSTONES_MS : Long.parseLong(value);
     }
 
     static TopicPartition name(MirrorPartition partition) {

@@ -8,6 +8,7 @@ import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.TombstoneHistory;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateWriter;
@@ -57,6 +58,13 @@ final class StateEffects {
                         warn(partition, "failed to write the progress of the stop", problem);
                     }
                 });
+    }
+
+    /** Reads the recorded tombstone retention of a partition's source topic. */
+    CompletableFuture<TombstoneHistory> tombstones(MirrorPartition partition) {
+        return topic.read(view -> view.desiredTopic(partition.id().mirror(), partition.topic())
+                .map(desired -> TombstoneHistory.ofSource(view, desired))
+                .orElse(TombstoneHistory.NONE));
     }
 
     private static StateRecord record(MirrorPartition partition, Recorded recorded) {

@@ -8,19 +8,55 @@ import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Reads records before they are appended to a compacted topic, whose cleaner reads them too. Decompressing takes time: it
  * happens on a thread of the mirror, so that the others go on. Confined to the shard's queue.
  */
 final class ContentChecks {
+    /** Other requests can wait for the memory of a response that is held. */
+    private static final long HOLD_SECONDS = 10;
+
     private final EventQueue queue;
     private final CopySettings settings;
 
     ContentChecks(EventQueue queue, CopySettings settings) {
         this.queue = queue;
         this.settings = settings;
+    }
+
+    /** Passes a response to its partition, after the checks that it needs. */
+    void deliver(CopyRunner runner, long attempt, FetchedPartition data) {
+        Tombstones tombstones = runner.tombstones();
+        Supplier<CopyEvent.Outcome> judged =
+                () -> FetchedEvents.of(attempt, data, tombstones.mayBeGone().getAsBoolean());
+        CopyEvent.Outcome event = judged.get();
+        if (!(event instanceof CopyEvent.TombstonesMissed missed)) {
+            deliver(runner, event, data);
+            return;
+        }
+        // Keeping the data saves its second fetch. If this read fails, the partition repeats it and reports the
+        // problem.
+        CompletableFuture<?> unused = tombstones
+                .refresh()
+                .apply(missed.offset())
+                .orTimeout(HOLD_SECONDS, TimeUnit.SECONDS)
+                .whenComplete((done, problem) -> {
+                    if (!queue.post(() -> deliver(runner, judged.get(), data))) {
+                        data.close();
+                    }
+                });
+    }
+
+    private void deliver(CopyRunner runner, CopyEvent.Outcome event, FetchedPartition data) {
+        if (concern(runner.target().topic(), event)) {
+            check(event, data, outcome -> runner.handle(outcome, data));
+        } else {
+            runner.handle(event, data);
+        }
     }
 
     /** Returns whether an answer is to be checked. */

@@ -12,7 +12,6 @@ import io.kmirrord.statemachine.Anchor;
 import io.kmirrord.statemachine.Continuity;
 import io.kmirrord.statetopic.kafka.Topics;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.Uuid;
@@ -32,7 +31,7 @@ public final class CopyRunner {
     private final CopyMachine machine;
     private final RandomGenerator random;
     private final MirrorCopies copies;
-    private final BooleanSupplier tombstonesMayBeGone;
+    private final Tombstones tombstones;
     private final Consumer<CopyReport> listener;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private CopyState state;
@@ -70,14 +69,14 @@ public final class CopyRunner {
             CopyMachine machine,
             RandomGenerator random,
             MirrorCopies copies,
-            BooleanSupplier tombstonesMayBeGone,
+            Tombstones tombstones,
             Consumer<CopyReport> listener) {
         this.target = target;
         this.allowance = allowance;
         this.machine = machine;
         this.random = random;
         this.copies = copies;
-        this.tombstonesMayBeGone = tombstonesMayBeGone;
+        this.tombstones = tombstones;
         this.listener = listener;
         state = CopyState.initial(target.leaderEpoch(), target.highestSourceEpoch());
     }
@@ -133,9 +132,8 @@ public final class CopyRunner {
         return state.head().attempt();
     }
 
-    /** Returns whether the source may have removed tombstones that are not copied yet. */
-    boolean tombstonesMayBeGone() {
-        return tombstonesMayBeGone.getAsBoolean();
+    Tombstones tombstones() {
+        return tombstones;
     }
 
     /** When the source last answered with its end, by {@link System#nanoTime}; before that, when the copy was started. */

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -90,16 +89,11 @@ public final class MirrorCopies implements AutoCloseable {
     /**
      * Starts a copy; what it finds goes to the listener, on the queue.
      *
-     * @param tombstonesMayBeGone whether the source may have removed tombstones that are not copied yet; asked on the queue
      * @param allowance of the partition; it outlives the copy, so that it covers an outage that ended the previous copy
      */
     public CopyRunner start(
-            CopyRunner.Target target,
-            Allowance allowance,
-            BooleanSupplier tombstonesMayBeGone,
-            Consumer<CopyReport> listener) {
-        CopyRunner runner =
-                new CopyRunner(target, allowance, machine, settings.random(), this, tombstonesMayBeGone, listener);
+            CopyRunner.Target target, Allowance allowance, Tombstones tombstones, Consumer<CopyReport> listener) {
+        CopyRunner runner = new CopyRunner(target, allowance, machine, settings.random(), this, tombstones, listener);
         runners.add(runner);
         if (sourceStatus(runner).blocker() == null) {
             // Not within the call: what it reports at once must find the caller ready.
@@ -449,12 +443,7 @@ public final class MirrorCopies implements AutoCloseable {
             if (bytes > 0) {
                 meter.fetched(runner.target().ref().mirror(), bytes);
             }
-            CopyEvent.Outcome event = FetchedEvents.of(attempt, answer, runner.tombstonesMayBeGone());
-            if (checks.concern(runner.target().topic(), event)) {
-                checks.check(event, answer, outcome -> runner.handle(outcome, answer));
-            } else {
-                runner.handle(event, answer);
-            }
+            checks.deliver(runner, attempt, answer);
         }
 
         @Override

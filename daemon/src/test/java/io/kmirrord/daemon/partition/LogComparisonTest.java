@@ -23,6 +23,7 @@ final class LogComparisonTest {
     private long sourceStart;
     private long localStart;
     private int fetches;
+    private Optional<BatchHeader> recorded = Optional.empty();
 
     private static BatchHeader batch(long base, int records, int history) {
         return new BatchHeader(
@@ -75,13 +76,43 @@ final class LogComparisonTest {
                     fetches++;
                     return completedFuture(first(source, sourceStart, offset));
                 },
-                () -> completedFuture(sourceStart));
+                () -> completedFuture(sourceStart),
+                () -> completedFuture(recorded));
     }
 
     private void require(List<BatchHeader> local, List<BatchHeader> source, Tail tail, long commonEnd) {
         assertThat(compare(local, source))
                 .extracting(LastBatch::tail, LastBatch::commonEnd)
                 .containsExactly(tail, commonEnd);
+    }
+
+    @Test
+    void theBatchThatAStopRecordedStandsInForACompactedOne() {
+        List<BatchHeader> source = join(batches(0, 150, 10, OLD), batches(201, 300, 10, NEW));
+        require(batches(0, 200, 10, OLD), source, Tail.EQUAL, 150);
+
+        recorded = Optional.of(batch(190, 10, OLD));
+        fetches = 0;
+        require(batches(0, 200, 10, OLD), source, Tail.EQUAL, 200);
+        assertThat(fetches).isOne();
+    }
+
+    @Test
+    void aRestoredFormerSourceDiffersFromTheRecordedBatch() {
+        recorded = Optional.of(batch(190, 10, OLD));
+        require(
+                join(batches(0, 170, 10, OLD), batches(170, 200, 10, NEW)),
+                join(batches(0, 150, 10, OLD), batches(201, 300, 10, NEW)),
+                Tail.DIFFERENT,
+                150);
+    }
+
+    @Test
+    void theRecordedBatchProvesNothingAboutAShorterOrLongerLog() {
+        recorded = Optional.of(batch(190, 10, OLD));
+        List<BatchHeader> source = join(batches(0, 150, 10, OLD), batches(250, 300, 10, OLD));
+        require(batches(0, 180, 10, OLD), source, Tail.EQUAL, 150);
+        require(batches(0, 220, 10, OLD), source, Tail.EQUAL, 150);
     }
 
     @Test

@@ -49,7 +49,8 @@ final class LogStartWatchTest {
                 0,
                 -1,
                 OffsetGaps.NONE,
-                Continuity.NONE);
+                Continuity.NONE,
+                false);
         return watch.check(progress, sourceStart, memory, () -> 0, delayed(DAY), nowMs);
     }
 

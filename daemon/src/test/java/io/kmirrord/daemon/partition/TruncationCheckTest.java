@@ -26,7 +26,7 @@ final class TruncationCheckTest {
 
     private String compaction(long offset) {
         return new BridgeEffects(bridge)
-                .compaction(PARTITION, offset, new CutContent())
+                .compaction(PARTITION, offset, 0, new CutContent())
                 .join();
     }
 

@@ -153,7 +153,7 @@ abstract class CopyFixture {
                 copies.start(
                         target,
                         allowances.computeIfAbsent(partition, first -> new Allowance()),
-                        () -> tombstonesMayBeGone,
+                        new Tombstones(() -> tombstonesMayBeGone, CompletableFuture::completedFuture),
                         report -> reports.getOrDefault(partition, List.of()).add(report))));
     }
 

@@ -265,7 +265,7 @@ final class MirrorCopiesTest extends CopyFixture {
         queue.post(() -> copies.start(
                 target,
                 new Allowance(),
-                () -> false,
+                new Tombstones(() -> false, CompletableFuture::completedFuture),
                 report -> reports.getOrDefault(P0, List.of()).add(report)));
         await(() -> failed(P0, FailureCode.SOURCE_OTHER_CLUSTER));
         assertThat(bridge.requests()).isEmpty();

@@ -28,7 +28,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.jspecify.annotations.Nullable;
 
-/** West has three brokers and a minimum ISR of 2. East has one broker. Not thread-safe. */
+/** West has three brokers and a minimum ISR of 2. East has one broker by default. Not thread-safe. */
 record UnevenSites(Site west, Site east, Path clustersFile) {
     static final Duration SOON = Duration.ofSeconds(90);
 
@@ -40,10 +40,15 @@ record UnevenSites(Site west, Site east, Path clustersFile) {
             System.currentTimeMillis() - Duration.ofHours(1).toMillis();
 
     static UnevenSites start(Clusters clusters) throws IOException {
+        return start(clusters, cluster(), cluster());
+    }
+
+    static UnevenSites start(Clusters clusters, KafkaClusterBuilder ofWest, KafkaClusterBuilder ofEast)
+            throws IOException {
         UnevenSites sites = clusters.both(
                 () -> clusters.manage(
-                        Site.start(clusters, "west", cluster().brokers(3).property("min.insync.replicas", "2"))),
-                () -> clusters.manage(Site.start(clusters, "east", cluster())),
+                        Site.start(clusters, "west", ofWest.brokers(3).property("min.insync.replicas", "2"))),
+                () -> clusters.manage(Site.start(clusters, "east", ofEast)),
                 (west, east) -> new UnevenSites(west, east, clusters.dir().resolve("clusters.properties")));
         String west = sites.west.cluster().bootstrapServers();
         String east = sites.east.cluster().bootstrapServers();
@@ -55,7 +60,7 @@ record UnevenSites(Site west, Site east, Path clustersFile) {
         return sites;
     }
 
-    private static KafkaClusterBuilder cluster() {
+    static KafkaClusterBuilder cluster() {
         return KafkaCluster.builder().property("log.cleaner.backoff.ms", "500");
     }
 

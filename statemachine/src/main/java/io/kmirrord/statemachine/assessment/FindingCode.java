@@ -101,6 +101,10 @@ public enum FindingCode {
             Health.WARNING,
             "the source has later records, which a failback counts and salvages",
             "move the producers that still write to the source"),
+    FAILBACK_DEADLINE(
+            Health.WARNING,
+            "tombstones will soon expire, after which a failback must replicate the topic from scratch",
+            "fail back now, or pause the topic's compaction with the command that `mirrorctl describe MIRROR` prints"),
     DISCOVERY_STALE(
             Health.WARNING,
             "new topics and partitions of the source may not have been started",

@@ -19,30 +19,24 @@ public final class MirrorReports {
     /** Subject of the reports about log directories that have reached their floor. */
     public static final String DISKS = "disks";
 
+    /** Subject of the reports about stopped topics whose tombstones will soon expire. */
+    public static final String DEADLINES = "deadlines";
+
     static final String DRILL = "drill";
 
     /** Subjects that report an unfinished operation, an RPO limit, a disk or a rehearsal, and no item that a sync skipped. */
-    static final Map<String, FindingCode> OPERATIONS = Map.of(
-            NodeReports.BRIDGES,
-            FindingCode.BRIDGE_DEGRADED,
-            UnfinishedSwitchover.SUBJECT,
-            FindingCode.SWITCHOVER_UNFINISHED,
-            DISKS,
-            FindingCode.DISK_LOW,
-            DRILL,
-            FindingCode.DRILL_RUNNING,
-            Rehearsals.SUBJECT,
-            FindingCode.REHEARSAL_FAILED,
-            RpoEvidence.EXCEEDED,
-            FindingCode.RPO_EXCEEDED,
-            RpoEvidence.RELEASED,
-            FindingCode.RPO_RELEASED,
-            RpoEvidence.ORPHANED,
-            FindingCode.RPO_ORPHANED,
-            RpoEvidence.AT_RISK,
-            FindingCode.RPO_AT_RISK,
-            RpoEvidence.NOT_IN_FORCE,
-            FindingCode.RPO_NOT_IN_FORCE);
+    static final Map<String, FindingCode> OPERATIONS = Map.ofEntries(
+            Map.entry(NodeReports.BRIDGES, FindingCode.BRIDGE_DEGRADED),
+            Map.entry(UnfinishedSwitchover.SUBJECT, FindingCode.SWITCHOVER_UNFINISHED),
+            Map.entry(DISKS, FindingCode.DISK_LOW),
+            Map.entry(DRILL, FindingCode.DRILL_RUNNING),
+            Map.entry(Rehearsals.SUBJECT, FindingCode.REHEARSAL_FAILED),
+            Map.entry(RpoEvidence.EXCEEDED, FindingCode.RPO_EXCEEDED),
+            Map.entry(RpoEvidence.RELEASED, FindingCode.RPO_RELEASED),
+            Map.entry(RpoEvidence.ORPHANED, FindingCode.RPO_ORPHANED),
+            Map.entry(RpoEvidence.AT_RISK, FindingCode.RPO_AT_RISK),
+            Map.entry(RpoEvidence.NOT_IN_FORCE, FindingCode.RPO_NOT_IN_FORCE),
+            Map.entry(DEADLINES, FindingCode.FAILBACK_DEADLINE));
 
     private MirrorReports() {}
 
@@ -118,10 +112,13 @@ public final class MirrorReports {
         return SyncFindings.ofReports(operations, false);
     }
 
-    /** Returns what to do about a finding of a mirror, as a clause. An unfinished switchover and an orphaned limit have their own command lines. */
+    /** Returns what to do about a finding of a mirror, as a clause. An unfinished switchover, an orphaned limit and a deadline have their own command lines. */
     public static String remedy(Finding finding, Evidence evidence, CommandTarget target) {
-        String subject =
-                finding.code() == FindingCode.RPO_ORPHANED ? RpoEvidence.ORPHANED : UnfinishedSwitchover.SUBJECT;
+        String subject = switch (finding.code()) {
+            case RPO_ORPHANED -> RpoEvidence.ORPHANED;
+            case FAILBACK_DEADLINE -> DEADLINES;
+            default -> UnfinishedSwitchover.SUBJECT;
+        };
         String recorded = Stream.ofNullable(evidence.reports().get(subject))
                 .flatMap(report -> report.skipped().stream())
                 .filter(item -> item.reason().equals(finding.reason()))

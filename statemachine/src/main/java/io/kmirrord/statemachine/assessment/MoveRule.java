@@ -100,6 +100,12 @@ public enum MoveRule {
             IRRELEVANT,
             IRRELEVANT,
             "the result states the bound of each RPO limit, or that it is not proven or has ended"),
+    DEADLINE(
+            IRRELEVANT,
+            IRRELEVANT,
+            IRRELEVANT,
+            IRRELEVANT,
+            "a failback checks the deadline itself, and no other move depends on it"),
     RECOVERY_POINT(
             IRRELEVANT,
             IRRELEVANT,
@@ -146,7 +152,7 @@ public enum MoveRule {
             case FAILED, PAUSED, NO_SOURCE, TWO_WRITERS, LAG -> Consequence.BEHIND;
             case UNVERIFIED, NOT_COMPARED, SYNC_FAILED, STALE -> Consequence.NOT_COMPARED;
             case SURROUNDINGS -> Consequence.SURROUNDINGS;
-            case WEAKER, RPO, RECOVERY_POINT -> Consequence.WEAKER;
+            case WEAKER, RPO, DEADLINE, RECOVERY_POINT -> Consequence.WEAKER;
         };
     }
 

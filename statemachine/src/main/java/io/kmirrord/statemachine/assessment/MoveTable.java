@@ -80,6 +80,7 @@ public final class MoveTable {
             case REHEARSAL_FAILED -> MoveRule.NO_FAILOVER;
             case DRILL_RUNNING -> MoveRule.DRILL;
             case SWITCHOVER_UNFINISHED -> MoveRule.HELD;
+            case FAILBACK_DEADLINE -> MoveRule.DEADLINE;
             case WRITTEN_AT_SOURCE -> MoveRule.TWO_WRITERS;
             case BRIDGE_DEGRADED, DAEMON_DOWN, DISK_LOW, MIN_ISR_UNKNOWN -> MoveRule.WEAKER;
             case DISCOVERY_STALE, SYNC_STALE, SYNC_UNKNOWN -> MoveRule.STALE;

@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Gaps;
 import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.OffsetGaps;
+import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.verify.CopyDifference;
@@ -57,6 +58,7 @@ final class AddedComponents {
             new Added(RecordValue.Heartbeat.class, "moved", List.of()),
             new Added(RecordValue.Heartbeat.class, "rehearsal", Rehearsal.NONE),
             new Added(RecordValue.Heartbeat.class, "bridge", BridgeCondition.NONE),
+            new Added(RecordValue.Heartbeat.class, "salvageRoom", -1),
             new Added(Coordinated.class, "pointAgeMs", -1),
             new Added(Coordinated.class, "readiness", ReadinessSummary.NONE),
             new Added(Memory.class, "gaps", Gaps.NONE),
@@ -71,6 +73,8 @@ final class AddedComponents {
             new Added(Memory.class, "highestSourceEpoch", -1),
             new Added(Memory.class, "offsetGaps", OffsetGaps.NONE),
             new Added(Memory.class, "continuity", Continuity.NONE),
+            new Added(Memory.class, "mayStartOver", false),
+            new Added(Position.class, "lastBatch", ""),
             new Added(Cuts.class, "stoppedEnd", 0),
             new Added(VerifyPass.class, "sourceOnly", 0),
             new Added(VerifyPass.class, "keysTo", 0),

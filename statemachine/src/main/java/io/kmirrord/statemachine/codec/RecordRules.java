@@ -121,6 +121,7 @@ record RecordRules(long writtenMs) {
             "Shrink.value",
             "Skipped.clauses",
             "Skipped.offsets",
+            "TombstoneHistory.stop",
             "Verification.last",
             "Verification.running");
 

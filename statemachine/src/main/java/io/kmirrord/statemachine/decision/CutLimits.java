@@ -7,7 +7,19 @@ package io.kmirrord.statemachine.decision;
  * @param maxRecords {@code max.cut.records}
  * @param maxBytes {@code max.cut.bytes}
  */
-public record CutLimits(long maxRecords, long maxBytes) {
+public record CutLimits(long maxRecords, long maxBytes, SalvageScope salvage) {
+    /** The records that are salvaged before a compacted log is replicated from scratch. */
+    public enum SalvageScope {
+        ALL,
+        /** Only those after the last batch that is equal on the source. */
+        UNREPLICATED
+    }
+
+    /** Creates limits under which everything is salvaged. */
+    public CutLimits(long maxRecords, long maxBytes) {
+        this(maxRecords, maxBytes, SalvageScope.ALL);
+    }
+
     public boolean allow(long records, long bytes) {
         return records <= maxRecords && bytes <= maxBytes;
     }

@@ -4,6 +4,7 @@ package io.kmirrord.statemachine.settings;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Settings.OnGap;
 import io.kmirrord.statemachine.Settings.OnLongPause;
+import io.kmirrord.statemachine.decision.CutLimits;
 import io.kmirrord.statemachine.decision.RetryPolicy;
 import io.kmirrord.statemachine.settings.ConfigSettings.OnShrink;
 import io.kmirrord.statemachine.settings.MirrorSettings.OnSourceDelete;
@@ -94,6 +95,10 @@ public final class MirrorSetting {
             0,
             Long.MAX_VALUE,
             "Maximum number of bytes that a start truncates from a partition without `--confirm-cut`");
+    static final Setting<CutLimits.SalvageScope> SALVAGE_SCOPE = TABLE.choice(
+            MirrorSettings.SALVAGE_SCOPE,
+            CutLimits.SalvageScope.ALL,
+            "Records that are salvaged before a compacted partition is replicated from scratch: `all`, or only the `unreplicated` ones, which the source lacks");
     static final Setting<OnGap> ON_GAP = TABLE.choice(
             "on.gap",
             OnGap.CONTINUE,

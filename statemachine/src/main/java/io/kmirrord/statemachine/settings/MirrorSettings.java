@@ -58,6 +58,8 @@ public record MirrorSettings(
 
     public static final String FETCH_INTERVAL = "fetch.interval.ms";
 
+    public static final String SALVAGE_SCOPE = "salvage.scope";
+
     /** Reactions to the deletion of a mirrored topic at the source. Never are data deleted. */
     public enum OnSourceDelete {
         /** Its partitions are FAILED, and nobody writes to them, until an operator stops it or recovers it. */
@@ -84,7 +86,10 @@ public record MirrorSettings(
                 reader.get(MirrorSetting.FETCH_BYTES_PER_SECOND),
                 reader.get(MirrorSetting.FETCH_INTERVAL),
                 factor(reader),
-                new CutLimits(reader.get(MirrorSetting.MAX_CUT_RECORDS), reader.get(MirrorSetting.MAX_CUT_BYTES)),
+                new CutLimits(
+                        reader.get(MirrorSetting.MAX_CUT_RECORDS),
+                        reader.get(MirrorSetting.MAX_CUT_BYTES),
+                        reader.get(MirrorSetting.SALVAGE_SCOPE)),
                 retry(reader),
                 reader.get(MirrorSetting.SUPPORT_UNCLEAN_ELECTION),
                 reader.get(MirrorSetting.ON_GAP),

@@ -19,6 +19,7 @@ public final class Spelling {
                     Stream.of(
                                     MirrorSetting.ON_GAP,
                                     MirrorSetting.ON_LONG_PAUSE,
+                                    MirrorSetting.SALVAGE_SCOPE,
                                     MirrorSetting.ON_SOURCE_DELETE,
                                     MirrorSetting.ON_SOURCE_SHRINK,
                                     MirrorSetting.SUPPORT_UNCLEAN_ELECTION,

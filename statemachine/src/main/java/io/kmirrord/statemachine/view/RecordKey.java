@@ -109,6 +109,9 @@ public sealed interface RecordKey {
     /** A topic was failed over as a drill; written by that command before the stop, and removed when the drill ends. */
     record Drill(String mirror, String topic) implements OfTopic {}
 
+    /** The tombstone retention of a topic on the source, or on this cluster after a stop. Written by the coordinator. */
+    record TombstoneHistory(String mirror, String topic, boolean onSource) implements OfTopic {}
+
     /** The RPO limit of a topic, on the destination. Only {@code mirrorctl} records it as proven; a daemon can withdraw that. */
     record RpoLimit(String mirror, String topic) implements OfTopic {}
 

@@ -26,6 +26,7 @@ final class RecordTypes {
             entry(RecordKey.SyncReport.class, RecordValue.SyncReport.class),
             entry(RecordKey.Verification.class, RecordValue.Verification.class),
             entry(RecordKey.Drill.class, RecordValue.Drill.class),
+            entry(RecordKey.TombstoneHistory.class, TombstoneHistory.class),
             entry(RecordKey.RpoLimit.class, RpoLimit.class),
             entry(RecordKey.RpoPolicy.class, RpoPolicy.class),
             entry(RecordKey.RpoProof.class, RpoProof.class),

@@ -37,7 +37,7 @@ public sealed interface RecordValue
     }
 
     /** The last value of a key wins, as in compaction: a clock can be set back. The time only orders different keys. */
-    sealed interface Dated extends RecordValue {
+    sealed interface Dated extends RecordValue permits Lineage, SyncReport, Verification, TombstoneHistory {
         long atMs();
 
         @Override
@@ -404,6 +404,7 @@ public sealed interface RecordValue
      * @param forgotten topics that the daemon's broker leads and whose start the state topic has lost
      * @param holds topics that the daemon's broker leads and whose switchover is unfinished
      * @param moved the listeners and principals whose clients the broker sends to another cluster
+     * @param salvageRoom the bytes that salvages can still use on the host; -1 if unknown
      */
     record Heartbeat(
             long beat,
@@ -419,7 +420,8 @@ public sealed interface RecordValue
             List<HeldTopics> holds,
             List<String> moved,
             Rehearsal rehearsal,
-            BridgeCondition bridge)
+            BridgeCondition bridge,
+            long salvageRoom)
             implements RecordValue {
         public Heartbeat {
             allowedAddresses = allowedAddresses == null ? null : List.copyOf(allowedAddresses);
@@ -458,7 +460,8 @@ public sealed interface RecordValue
                     holds,
                     moved,
                     Rehearsal.NONE,
-                    BridgeCondition.NONE);
+                    BridgeCondition.NONE,
+                    -1);
         }
 
         /** Creates a heartbeat that reports nothing but the daemon's problem. */

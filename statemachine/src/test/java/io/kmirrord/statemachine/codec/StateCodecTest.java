@@ -41,6 +41,7 @@ import io.kmirrord.statemachine.view.Shrink;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.SyncedGroup;
+import io.kmirrord.statemachine.view.TombstoneHistory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -82,7 +83,8 @@ final class StateCodecTest {
                 59,
                 9,
                 new OffsetGaps(List.of(new OffsetGaps.Range(20, 1_020)), 2_000),
-                new Continuity(new Continuity.Proof(60, 5, 12), 2_500, 40));
+                new Continuity(new Continuity.Proof(60, 5, 12), 2_500, 40),
+                false);
         Recorded failed = new Recorded(
                 new EffectId(3, 12, 7),
                 StateName.FAILED,
@@ -290,6 +292,14 @@ final class StateCodecTest {
                         new RecordValue.Verification("orders", null, null, 0, 2_800)),
                 new StateRecord(
                         new RecordKey.Drill("west", "orders"), new RecordValue.Drill(17, List.of("orders.*"), 4_000)),
+                new StateRecord(
+                        new RecordKey.TombstoneHistory("west", "orders", false),
+                        new TombstoneHistory(
+                                9_000,
+                                List.of(new TombstoneHistory.Period(1_000, 3_000)),
+                                3_500,
+                                new TombstoneHistory.AfterStop(17, 2_000, true),
+                                4_000)),
                 new StateRecord(
                         new RecordKey.RpoLimit("west", "orders"), new RpoLimit(new UUID(1, 2), 17, 5, 60_000, 0, true)),
                 new StateRecord(

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.operation.failback;
 
+import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.bridge.truncation.TruncationForecast;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.failback.Direction;
 import io.kmirrord.cli.failback.Divergence;
+import io.kmirrord.cli.failback.ExpiredTombstones;
 import io.kmirrord.cli.failback.FailbackPlan;
 import io.kmirrord.cli.failback.OlderRecords;
 import io.kmirrord.cli.failback.ReverseMirror;
@@ -12,9 +14,13 @@ import io.kmirrord.cli.failback.Side;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.MoveCheck;
+import io.kmirrord.cli.plan.CreatePlan;
+import io.kmirrord.cli.plan.FromScratch;
 import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -127,6 +134,18 @@ public final class ClusterPair implements AutoCloseable {
         List<String> uploaded =
                 divergence.below(of(returned).look(lookup -> lookup.uploadedEnds(divergence.truncated())));
         TruncationForecast forecast = of(returned).look(lookup -> divergence.forecast(returned, lookup::obstacles));
+        long now = call.clock().millis();
+        ExpiredTombstones recorded =
+                of(active).change(state -> state.read(view -> ExpiredTombstones.recorded(direction, view)));
+        ExpiredTombstones tombstones = of(active).look(lookup -> recorded.observed(lookup, now));
+        Set<TopicPartition> untruncatable = divergence.truncated().stream()
+                .filter(partition -> forecast.obstacles()
+                                .getOrDefault(partition.toString(), Obstacle.NONE)
+                                .kind()
+                        == Obstacle.Kind.FROM_SCRATCH)
+                .collect(Collectors.toSet());
+        FromScratch fromScratch = fromScratch(
+                direction, reverse, of(active).look(lookup -> tombstones.partitions(lookup, now)), untruncatable);
         return new FailbackPlan(
                 call.mirror(),
                 patterns,
@@ -136,7 +155,38 @@ public final class ClusterPair implements AutoCloseable {
                 older(direction),
                 uploaded,
                 forecast,
+                tombstones,
+                fromScratch,
                 liveGroups);
+    }
+
+    private FromScratch fromScratch(
+            Direction direction,
+            ReverseMirror reverse,
+            Set<TopicPartition> expired,
+            Set<TopicPartition> untruncatable) {
+        if (expired.isEmpty() && untruncatable.isEmpty()) {
+            return FromScratch.NONE;
+        }
+        PairedCluster returned = of(direction.returned());
+        Map<Integer, RecordValue.Heartbeat> daemons =
+                returned.hasState() ? returned.change(state -> state.read(StateView::heartbeats)) : Map.of();
+        Map<String, String> config = reverse.create()
+                .map(CreatePlan::config)
+                .orElseGet(() -> returned.change(state -> state.read(
+                        view -> MirrorSnapshot.definition(view, reverse.name()).config())));
+        // A new reverse mirror gets the settings of the original one.
+        String command = "mirrorctl --cluster "
+                + (reverse.create().isPresent()
+                        ? direction.active().name() + " config "
+                                + direction
+                                        .pendingByMirror()
+                                        .keySet()
+                                        .iterator()
+                                        .next()
+                        : returned.name() + " config " + reverse.name());
+        return returned.look(lookup ->
+                FromScratch.read(new FromScratch.Target(lookup, daemons, config, command), expired, untruncatable));
     }
 
     /**

@@ -43,10 +43,16 @@ public record FailbackRun(
         PairedCluster cluster = pair.of(plan.direction().returned());
 
         return new ClusterReport(
-                cluster.name(), cluster.change(returned -> reverse(cluster, returned, plan, findings)));
+                cluster.name(),
+                cluster.change(returned -> reverse(cluster, returned, plan, findings, confirmed.overwriteLocal())));
     }
 
-    private Report reverse(PairedCluster cluster, Destination returned, FailbackPlan plan, List<MoveFinding> findings) {
+    private Report reverse(
+            PairedCluster cluster,
+            Destination returned,
+            FailbackPlan plan,
+            List<MoveFinding> findings,
+            boolean overwriteLocal) {
 
         Reversal reversal = new Reversal(call.notingOn(cluster.name()), VERB, change, returned, plan.reverse());
         Optional<Report> failed = plan.reverse()
@@ -62,6 +68,7 @@ public record FailbackRun(
                 plan.direction(),
                 plan.divergence().written(),
                 confirmConsumers,
+                overwriteLocal,
                 report -> plan.review(report).withFindings(findings).withFindings(ofReverseMirror(returned, report)));
 
         return new RpoReversal(call, pair, plan.direction(), plan.reverse().name(), change.timeout())

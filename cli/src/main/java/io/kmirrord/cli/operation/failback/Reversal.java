@@ -22,7 +22,6 @@ import io.kmirrord.cli.report.CheckReport;
 import io.kmirrord.cli.report.FailedCheckReport;
 import io.kmirrord.cli.report.Report;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,18 +65,25 @@ public record Reversal(Invocation call, String name, ChangeMode change, Destinat
      * Starts the topics, and returns the result.
      *
      * @param confirmedLoss the daemons count again before they fence, and truncate no more records than this
+     * @param overwriteLocal also lifts the limits of a truncation, which a whole log exceeds
      */
     public ChangeReport start(
-            Direction direction, long confirmedLoss, boolean confirmConsumers, UnaryOperator<ChangeReport> review) {
+            Direction direction,
+            long confirmedLoss,
+            boolean confirmConsumers,
+            boolean overwriteLocal,
+            UnaryOperator<ChangeReport> review) {
         reverse.create().ifPresent(planned -> {
             Stamp stamp = call.stamp();
             CreatePlan create = cluster.read(view -> planned.forDaemonsOf(view, stamp.nowMs()));
             new Change(call, change, "create", create.mirror(), stamp)
                     .settle(cluster, view -> create.decide(view, stamp));
             call.note(name + " " + call.mirror() + ": created mirror " + create.mirror());
-            if (!create.config().equals(planned.config())) {
+            for (String setting : planned.config().keySet().stream()
+                    .filter(key -> !create.config().containsKey(key))
+                    .toList()) {
                 call.note(
-                        "mirror " + create.mirror() + " does not get " + MirrorSettings.FETCH_INTERVAL
+                        "mirror " + create.mirror() + " does not get " + setting
                                 + ", which is unknown to a daemon of its cluster; upgrade the daemons, then set it with `mirrorctl config`");
             }
         });
@@ -89,8 +95,8 @@ public record Reversal(Invocation call, String name, ChangeMode change, Destinat
                 reverse.name(),
                 reverse.includes(),
                 reverse.excludes(),
-                false,
-                false,
+                overwriteLocal,
+                overwriteLocal,
                 confirmedLoss,
                 DaemonRequest.StartRequest.EARLIEST,
                 run.expiresMs(),

@@ -7,6 +7,7 @@ import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.plan.EndDrillPlan;
+import io.kmirrord.cli.plan.FromScratch;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
@@ -17,12 +18,14 @@ import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.PreviewOutcome;
 import io.kmirrord.statetopic.TopicPatterns;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** Removes the test records of a drill and resumes mirroring. For one thread; blocks. */
-public record EndDrillRun(Invocation call, ChangeMode mode, TopicPatterns patterns, boolean confirmConsumers) {
+public record EndDrillRun(
+        Invocation call, ChangeMode mode, TopicPatterns patterns, boolean confirmConsumers, boolean overwriteLocal) {
     public static final String VERB = "end-drill";
 
     /** The operator confirmed the truncation of all test records by declaring the drill. */
@@ -34,11 +37,17 @@ public record EndDrillRun(Invocation call, ChangeMode mode, TopicPatterns patter
         String next = "run `mirrorctl describe " + call.mirror()
                 + "` until the mirror is healthy again, then `mirrorctl sync " + call.mirror()
                 + "` to reset the groups";
+        StartRun run = newRun(destination);
+        FromScratch fromScratch = plan.stopped().isEmpty() ? FromScratch.NONE : run.fromScratch(start(run, plan));
         if (mode.dryRun()) {
-            return preview(destination, plan).withNext(next);
+            ChangeReport preview = preview(destination, plan, fromScratch).withNext(next);
+            return fromScratch.emptiesLogs() && !overwriteLocal
+                    ? preview.withRemedy("run end-drill with --overwrite-local for the same topics")
+                    : preview;
         }
+        fromScratch.require(VERB, call.mirror(), overwriteLocal);
         if (consent.isOpen() && !plan.stopped().isEmpty()) {
-            ChangeReport preview = preview(destination, plan);
+            ChangeReport preview = preview(destination, plan, fromScratch);
             consent.require(
                     call,
                     VERB,
@@ -58,8 +67,8 @@ public record EndDrillRun(Invocation call, ChangeMode mode, TopicPatterns patter
                 call.mirror(),
                 Patterns.parse(plan.stopped()),
                 Patterns.parse(List.of()),
-                false,
-                false,
+                overwriteLocal,
+                overwriteLocal,
                 ALL_RECORDS,
                 DaemonRequest.StartRequest.EARLIEST,
                 run.expiresMs(),
@@ -67,8 +76,9 @@ public record EndDrillRun(Invocation call, ChangeMode mode, TopicPatterns patter
                 confirmConsumers);
     }
 
-    private ChangeReport preview(Destination destination, EndDrillPlan plan) {
-        List<String> steps = plan.finish(call.stamp()).steps();
+    private ChangeReport preview(Destination destination, EndDrillPlan plan, FromScratch fromScratch) {
+        List<String> steps = new ArrayList<>(plan.finish(call.stamp()).steps());
+        steps.addAll(fromScratch.steps());
         if (plan.stopped().isEmpty()) {
             return new PreviewedStart(call.mirror(), steps, List.of(), PreviewOutcome.NONE).report(VERB);
         }
@@ -76,7 +86,9 @@ public record EndDrillRun(Invocation call, ChangeMode mode, TopicPatterns patter
         PreviewedStart start = run.preview(start(run, plan));
         // A drill stops topics as a failover does, but the applications stay on the source.
         PreviewOutcome response = start.response().withTakenOver(NameList.EMPTY);
-        return new PreviewedStart(call.mirror(), steps, start.notes(), response).report(VERB);
+        return new PreviewedStart(call.mirror(), steps, start.notes(), response)
+                .report(VERB)
+                .with(List.of(), fromScratch.details());
     }
 
     private ChangeReport end(Destination destination, EndDrillPlan plan) {

@@ -7,6 +7,7 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.Change;
 import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Requests;
+import io.kmirrord.cli.plan.FromScratch;
 import io.kmirrord.cli.plan.Goal;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.RestorePlan;
@@ -129,6 +130,11 @@ public record StartRun(Change carried, Destination destination) {
             }
         }
         return new PreviewedStart(carried.mirror(), plan.steps(), notes, response);
+    }
+
+    /** Predicts which partitions a start replicates from scratch. */
+    public FromScratch fromScratch(StartRequestPlan start) {
+        return new RestartForecast(carried.call(), destination, start).read();
     }
 
     private StartRequestPlan.Decision decide(StartRequestPlan start) {

@@ -472,7 +472,7 @@ public final class SwitchoverRun {
                 .withFindings(findings);
         ChangeReport reversed = incomplete(() -> pair.peer()
                 .change(source -> new Reversal(call.notingOn(pair.peer().name()), VERB, change, source, reverse)
-                        .start(planned.direction(), 0, false, review)));
+                        .start(planned.direction(), 0, false, false, review)));
         return new RpoReversal(call, pair, planned.direction(), reverse.name(), change.timeout())
                 .after(reversed, patterns.texts());
     }

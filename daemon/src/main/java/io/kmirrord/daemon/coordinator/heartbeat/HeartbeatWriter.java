@@ -78,7 +78,7 @@ public final class HeartbeatWriter {
     private final NavigableSet<Long> unread = new TreeSet<>();
 
     /** Identity of this daemon. {@code host} and {@code version} are for operators. */
-    public record Self(int nodeId, String host, String version, AllowedAddresses addresses) {}
+    public record Self(int nodeId, String host, String version, AllowedAddresses addresses, LongSupplier salvageRoom) {}
 
     /**
      * @param writer for heartbeats alone
@@ -272,7 +272,8 @@ public final class HeartbeatWriter {
                         held,
                         clients,
                         rehearsed,
-                        condition));
+                        condition,
+                        self.salvageRoom().getAsLong()));
         queue.then(writer.write(List.of(record)), (done, problem) -> {
             writing = false;
             if (problem != null) {

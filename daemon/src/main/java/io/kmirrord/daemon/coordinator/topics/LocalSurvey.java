@@ -44,6 +44,9 @@ final class LocalSurvey {
     private static final Logger LOG = LoggerFactory.getLogger(LocalSurvey.class);
 
     private final MirrorCalls calls;
+    /** When both clusters last had the same records. */
+    private final Map<TopicPartition, Long> contactsMs = new HashMap<>();
+
     private final Map<TopicPartition, PartitionId> ids = new HashMap<>();
     private final Map<TopicPartition, Integer> leaders = new HashMap<>();
 
@@ -142,7 +145,11 @@ final class LocalSurvey {
                     .controller()
                     .checkTruncations(part.stream().map(this::truncation).toList()));
             for (int i = 0; i < part.size(); i++) {
-                found.put(part.get(i).getKey().toString(), results.get(i));
+                found.put(
+                        part.get(i).getKey().toString(),
+                        results.get(i)
+                                .writtenAfter(
+                                        contactsMs.getOrDefault(part.get(i).getKey(), 0L)));
             }
         }
         Optional<String> waiting = new TruncationForecast(found).waiting();
@@ -202,6 +209,16 @@ final class LocalSurvey {
                 positions.put(partition, await(() -> answer));
             } catch (NoAnswerException e) {
                 LOG.debug("mirror {}: the source reports no position for {}", calls.mirror(), partition, e);
+            }
+        });
+        known.stops()
+                .forEach((partition, stop) -> contactsMs.put(
+                        partition,
+                        Objects.requireNonNullElse(stop.position(), Position.NOTHING)
+                                .contactMs()));
+        positions.forEach((partition, position) -> {
+            if (position instanceof SourcePosition.Known stop) {
+                contactsMs.merge(partition, stop.contactMs(), Math::max);
             }
         });
         return records(known, positions, logs);

@@ -50,7 +50,7 @@ final class HeartbeatWriterTest {
                         topic,
                         topic,
                         ofStates,
-                        new HeartbeatWriter.Self(3, "host", "1.0", AllowedAddresses.NONE),
+                        new HeartbeatWriter.Self(3, "host", "1.0", AllowedAddresses.NONE, () -> -1),
                         Map::of,
                         List::of,
                         List::of,

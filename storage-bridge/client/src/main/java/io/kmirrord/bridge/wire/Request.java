@@ -130,7 +130,10 @@ public sealed interface Request {
     record EndOffsetForEpoch(TopicIdPartition partition, int epoch) implements Request {}
 
     /** Raw batches of a local replica of a mirrored partition, from an offset on. Answer: {@link Response.Records}. */
-    record Read(TopicIdPartition partition, long offset, int maxBytes) implements Request {}
+    record Read(TopicIdPartition partition, long offset, int maxBytes) implements Request {
+        /** The size that requests only the header of the first batch. A bridge before 0.6.0 returns that batch whole. */
+        public static final int HEADER_ONLY = 61;
+    }
 
     /** Follows the log start of the source; never above the high watermark. Answer: {@link Response.LogStart}. */
     record SetLogStart(MirrorRef ref, TopicIdPartition partition, int leaderEpoch, long offset)

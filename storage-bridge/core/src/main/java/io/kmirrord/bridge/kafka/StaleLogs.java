@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka;
 
+import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
@@ -105,6 +106,7 @@ final class StaleLogs {
 
     private void truncate(Partition partition, long end, PartitionRegistration registration) {
         UnifiedLog log = partition.localLogOrException();
+
         // At exactly that offset, the broker may have died between the truncation and the check of its result.
         if (log.logEndOffset() < end || (log.logEndOffset() == end && !hasCleanableTransaction(log))) {
             // A former leader's epoch without records would be above those that follow.
@@ -128,6 +130,7 @@ final class StaleLogs {
         boolean compacted = isCleanable(log);
         long start = Math.max(log.logStartOffset(), log.logSegments().get(0).baseOffset());
         if (end <= start
+                || mayHaveInherited(log, end)
                 || (compacted
                         && (end < active
                                 || log.producerStateManager()
@@ -142,6 +145,15 @@ final class StaleLogs {
                 log.logEndOffset());
         partition.truncateTo(end, false);
         return !hasCleanableTransaction(log);
+    }
+
+    private boolean mayHaveInherited(UnifiedLog log, long end) {
+        try {
+            return log.config().compact && new InheritedCompaction(node.line().partition(), log).createdMs(end) > 0;
+        } catch (IOException e) {
+            LOG.warn("{}: cannot check whether the log is complete below offset {}", log.topicPartition(), end, e);
+            return true;
+        }
     }
 
     /** Returns whether an open transaction has records below the active segment of a compacted log. */

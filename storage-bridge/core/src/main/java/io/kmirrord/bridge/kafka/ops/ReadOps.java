@@ -194,6 +194,12 @@ final class ReadOps {
         try {
             ByteBuffer records = replica.line().read(log, request.offset(), maxBytes);
             records.limit(records.position() + BatchScan.wholeBytes(records));
+            if (maxBytes == Request.Read.HEADER_ONLY && records.remaining() > maxBytes) {
+                // A copy, so that the queued response does not retain the batch.
+                records = ByteBuffer.allocate(maxBytes)
+                        .put(records.limit(records.position() + maxBytes))
+                        .flip();
+            }
             return new Response.Records(log.highWatermark(), log.logEndOffset(), records);
         } catch (IOException e) {
             throw Failures.toRefusal(request, e);

@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.kafka.ops;
 
 import io.kmirrord.bridge.kafka.BrokerNode;
+import io.kmirrord.bridge.kafka.InheritedCompaction;
 import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.bridge.truncation.Obstacle.Kind;
 import io.kmirrord.bridge.truncation.TruncationQuery;
@@ -69,9 +70,17 @@ final class ReplicaCheck {
                     Kind.FROM_SCRATCH,
                     "it removes a transaction marker at offset " + marker + " that " + subject + " may have acted on");
         }
+        boolean closed = offset < log.activeSegment().baseOffset();
         // An aborted round would leave its replaced segments without a checkpoint.
-        return prepares && cleaning && offset < log.activeSegment().baseOffset()
-                ? new Obstacle(Kind.WAITS, subject + " is compacting it; retry when that round has ended")
-                : new Obstacle(Kind.CHECK_OTHERS, "");
+        if (prepares) {
+            return cleaning && closed
+                    ? new Obstacle(Kind.WAITS, subject + " is compacting it; retry when that round has ended")
+                    : new Obstacle(Kind.CHECK_OTHERS, "");
+        }
+
+        return new Obstacle(
+                cleaning && closed ? Kind.CLEANING : Kind.CHECK_OTHERS,
+                "",
+                new InheritedCompaction(replica.line(), log).createdMs(offset));
     }
 }

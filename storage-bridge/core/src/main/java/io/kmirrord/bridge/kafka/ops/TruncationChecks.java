@@ -134,7 +134,7 @@ final class TruncationChecks implements TruncationQueries.Service {
         if (found.kind() == Kind.FROM_SCRATCH) {
             throw new BridgeException(ErrorCode.CUT_NOT_ALLOWED, text + "; replicate the partition in full");
         }
-        if (found.kind() != Kind.NONE) {
+        if (found.kind() != Kind.NONE && found.kind() != Kind.CLEANING) {
             throw new BridgeException(ErrorCode.REPLICA_NOT_IN_SYNC, text);
         }
     }
@@ -157,7 +157,8 @@ final class TruncationChecks implements TruncationQueries.Service {
         round(image, leaders, Kind.UNKNOWN);
         Map<Integer, List<Check>> followers = new HashMap<>();
         for (Check check : checks) {
-            if (check.partition != null && check.result.kind() == Kind.CHECK_OTHERS) {
+            if (check.partition != null
+                    && (check.result.kind() == Kind.CHECK_OTHERS || check.result.kind() == Kind.CLEANING)) {
                 for (int replica : check.partition.replicas) {
                     if (replica != check.partition.leader) {
                         followers
@@ -169,7 +170,9 @@ final class TruncationChecks implements TruncationQueries.Service {
         }
         round(image, followers, Kind.FROM_SCRATCH);
         return checks.stream()
-                .map(check -> check.result.kind() == Kind.CHECK_OTHERS ? Obstacle.NONE : check.result)
+                .map(check -> check.result.kind() == Kind.CHECK_OTHERS
+                        ? new Obstacle(Kind.NONE, "", check.result.createdMs())
+                        : check.result)
                 .toList();
     }
 
