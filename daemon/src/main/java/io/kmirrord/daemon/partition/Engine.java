@@ -58,6 +58,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
     private final CompactedTopics compacted = new CompactedTopics();
     private final LimitedTopics limited = new LimitedTopics();
     private final ExecutorService salvaging = Salvage.threads();
+    private final ExecutorService rewinding = Salvage.threads();
     private final LeadershipLookup lookup;
     private final MirrorSources sources;
     private final MarkPolicy marks;
@@ -81,7 +82,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
                 new SourceEffects(local, sources::of),
                 new ControllerEffects(parts.controller(), local, new FencesInForce(parts.bridge())),
                 new StateEffects(parts.topic(), parts.writer()),
-                new Salvage(parts.salvages(), parts.salvaged(), local, salvaging),
+                new Salvage(parts.salvages(), parts.salvaged(), local, salvaging, rewinding),
                 parts.settling());
         queues.forEach(queue -> shards.add(new EngineShard(queue, parts, effects, compacted, limited)));
         lookup = new LeadershipLookup(parts, compacted);
@@ -444,5 +445,6 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         parts.node().post(sources::close);
         shards.forEach(EngineShard::close);
         salvaging.shutdownNow();
+        rewinding.shutdownNow();
     }
 }

@@ -10,6 +10,7 @@ import io.kmirrord.daemon.source.BridgeReads;
 import io.kmirrord.protocol.BatchHeader;
 import io.kmirrord.protocol.RecordBatches;
 import io.kmirrord.statemachine.Effect;
+import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statetopic.export.SalvageManifest;
 import io.kmirrord.statetopic.kafka.Threads;
@@ -66,12 +67,16 @@ final class Salvage {
     private final BridgeEffects local;
     private final Executor io;
 
+    /** A consistent failover must not queue behind the salvages of another mirror's failback. */
+    private final Executor rewinds;
+
     /** @param saved called with each salvage; does not block */
-    Salvage(SalvageStore store, Consumer<SalvageManifest> saved, BridgeEffects local, Executor io) {
+    Salvage(SalvageStore store, Consumer<SalvageManifest> saved, BridgeEffects local, Executor io, Executor rewinds) {
         this.store = store;
         this.saved = saved;
         this.local = local;
         this.io = io;
+        this.rewinds = rewinds;
     }
 
     /** Returns the executor for a daemon's salvages; it has no threads while idle. */
@@ -154,7 +159,7 @@ final class Salvage {
                     forget(partition);
                     return result;
                 },
-                io);
+                effect.reason() == SalvageReason.REWIND ? rewinds : io);
     }
 
     private Optional<Saved> sealMeasured(MirrorPartition partition, SalvageSubject subject, Cancellation cancellation) {

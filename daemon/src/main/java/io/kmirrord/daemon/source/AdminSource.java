@@ -18,22 +18,21 @@ import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.DescribeProducersResult;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.common.TopicPartition;
@@ -130,28 +129,28 @@ public final class AdminSource implements SourceAdmin {
     @Override
     public CompletableFuture<Map<TopicPartition, List<String>>> producers(
             Set<TopicPartition> partitions, long sinceMs) {
-        return made().thenCompose(made -> {
-            DescribeProducersResult requested =
-                    made.describeProducers(partitions, new DescribeProducersOptions().timeoutMs(PRODUCERS_TIMEOUT_MS));
-            Map<TopicPartition, CompletableFuture<List<String>>> answers = new TreeMap<>(
-                    java.util.Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
-            partitions.forEach(partition -> answers.put(
-                    partition,
-                    Answers.future(requested.partitionResult(partition)).handle((state, problem) -> {
-                        // This only adds detail, so a broker that denies the request or is too old for it is skipped.
-                        return problem == null ? writers(state.activeProducers(), sinceMs) : List.of();
-                    })));
-            return CompletableFuture.allOf(answers.values().toArray(new CompletableFuture<?>[0]))
-                    .thenApply(nothing -> {
-                        Map<TopicPartition, List<String>> found = new HashMap<>();
-                        answers.forEach((partition, answer) -> {
-                            if (!answer.join().isEmpty()) {
-                                found.put(partition, answer.join());
-                            }
-                        });
-                        return found;
-                    });
-        });
+        Map<TopicPartition, List<String>> found = new ConcurrentHashMap<>();
+        return made().thenCompose(made -> ProducerChunks.forEach(
+                        partitions, Duration.ofMillis(PRODUCERS_TIMEOUT_MS), (chunk, options) -> {
+                            DescribeProducersResult requested = made.describeProducers(chunk, options);
+                            AtomicInteger listed = new AtomicInteger();
+                            return CompletableFuture.allOf(chunk.stream()
+                                            .map(partition -> Answers.future(requested.partitionResult(partition))
+                                                    .handle((state, problem) -> {
+                                                        // This only adds detail, so a broker that denies the request or
+                                                        // is too old for it is skipped.
+                                                        List<ProducerState> producers =
+                                                                problem == null ? state.activeProducers() : List.of();
+                                                        found.put(partition, writers(producers, sinceMs));
+                                                        return listed.addAndGet(producers.size());
+                                                    }))
+                                            .toArray(CompletableFuture<?>[]::new))
+                                    .thenApply(done -> listed.get());
+                        }))
+                .thenApply(done -> {
+                    found.values().removeIf(List::isEmpty);
+                    return found;
+                });
     }
 
     @Override

@@ -25,13 +25,22 @@ public final class AdminTransactions {
     private AdminTransactions() {}
 
     static CompletableFuture<Set<Long>> producers(Admin admin, Set<TopicPartition> partitions, Duration timeout) {
-        DescribeProducersOptions options = new DescribeProducersOptions().timeoutMs((int) timeout.toMillis());
-        return Answers.future(admin.describeProducers(partitions, options).all())
-                .thenApply(states -> states.values().stream()
-                        .flatMap(state -> state.activeProducers().stream())
-                        .filter(AdminTransactions::isTransactional)
-                        .map(ProducerState::producerId)
-                        .collect(Collectors.toSet()));
+        Set<Long> found = ConcurrentHashMap.newKeySet();
+        return ProducerChunks.forEach(
+                        partitions,
+                        timeout,
+                        (chunk, options) -> Answers.future(
+                                        admin.describeProducers(chunk, options).all())
+                                .thenApply(states -> {
+                                    List<ProducerState> all = states.values().stream()
+                                            .flatMap(state -> state.activeProducers().stream())
+                                            .toList();
+                                    all.stream()
+                                            .filter(AdminTransactions::isTransactional)
+                                            .forEach(producer -> found.add(producer.producerId()));
+                                    return all.size();
+                                }))
+                .thenApply(done -> found);
     }
 
     /** Returns, for each partition that responds in time, whether it has one. Fails only for a missing permission. */

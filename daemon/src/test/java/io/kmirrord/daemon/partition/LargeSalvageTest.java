@@ -59,7 +59,7 @@ final class LargeSalvageTest {
     LargeSalvageTest(@TempDir Path dir) {
         store = new SalvageStore(
                 dir, new SalvageStore.Owner(1, "host-1"), folder -> free.get() - bytesIn(dir.toFile()), () -> 7);
-        salvage = new Salvage(store, manifest -> {}, new BridgeEffects(bridge), pool);
+        salvage = new Salvage(store, manifest -> {}, new BridgeEffects(bridge), pool, pool);
         bridge.rule(request -> request instanceof Request.Read read ? serve(read) : null);
         for (int batch = 0; batch < 4; batch++) {
             append();
@@ -152,7 +152,7 @@ final class LargeSalvageTest {
                             },
                             CompletableFuture.delayedExecutor(2, TimeUnit.MILLISECONDS));
                 });
-        salvage = new Salvage(store, manifest -> {}, new BridgeEffects(slow), pool);
+        salvage = new Salvage(store, manifest -> {}, new BridgeEffects(slow), pool, pool);
         List<CompletableFuture<Salvage.Saved>> all = new ArrayList<>();
         for (int index = 0; index < 16; index++) {
             bridge.log(partition(index).bridgeId()).end(log.size());
@@ -269,5 +269,17 @@ final class LargeSalvageTest {
         assertThatThrownBy(result::join).hasCauseInstanceOf(CancellationException.class);
         assertThat(bridge.requests(Request.Read.class)).hasSize(3);
         assertOnlyWholeSalvages(0);
+    }
+
+    @Test
+    void aRewindDoesNotQueueBehindOtherSalvages() {
+        salvage = new Salvage(store, manifest -> {}, new BridgeEffects(bridge), busy -> {}, Runnable::run);
+        assertThat(save(partition(1), size())).isNotDone();
+        assertThat(salvage.save(
+                        PARTITION,
+                        new Effect.Salvage(new EffectId(17, 1, 7), 0, 0, SalvageReason.REWIND),
+                        "a",
+                        new Cancellation()))
+                .isCompletedWithValue(new Salvage.Saved(4, 4, size()));
     }
 }

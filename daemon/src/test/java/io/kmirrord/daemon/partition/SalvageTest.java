@@ -58,7 +58,8 @@ final class SalvageTest {
     @BeforeEach
     void make() {
         store = new SalvageStore(dir, new SalvageStore.Owner(1, "host-1"), folder -> free.get(), () -> 7);
-        salvage = new Salvage(store, manifest -> reported.incrementAndGet(), new BridgeEffects(bridge), Runnable::run);
+        salvage = new Salvage(
+                store, manifest -> reported.incrementAndGet(), new BridgeEffects(bridge), Runnable::run, Runnable::run);
         bridge.rule(request -> request instanceof Request.Read read ? batchAt(read.offset()) : null);
     }
 
@@ -119,7 +120,8 @@ final class SalvageTest {
             return new Response.Records(74, 74, ByteBuffer.wrap(LOG.get(2).bytes()));
         });
         ExecutorService pool = Salvage.threads();
-        Salvage pooled = new Salvage(store, manifest -> reported.incrementAndGet(), new BridgeEffects(bridge), pool);
+        Salvage pooled =
+                new Salvage(store, manifest -> reported.incrementAndGet(), new BridgeEffects(bridge), pool, pool);
         Effect.Salvage effect = new Effect.Salvage(new EffectId(17, 12, 7), 70, BYTES, SalvageReason.ULE_RECOVERY);
         try {
             CompletableFuture.allOf(IntStream.range(0, 60)
