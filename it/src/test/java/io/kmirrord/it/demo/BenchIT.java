@@ -50,6 +50,7 @@ final class BenchIT {
 
     @ParameterizedTest
     @CsvSource({
+        "idle, 100 topics, '1 mirror, 100 topics, 50 groups, warm'",
         "steady, TLS, 'MirrorMaker 2: destination CPU ÷ direct'",
         "truncations, many, 'many partitions, 50 × 2 MB: `failover --consistent`, cold'"
     })

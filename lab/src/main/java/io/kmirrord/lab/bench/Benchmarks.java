@@ -19,6 +19,7 @@ final class Benchmarks {
         all.add(new CatchUp());
         all.add(new OutageRecovery(OutageRecovery.MEGABYTES_PER_SECOND, OutageRecovery.OUTAGE_SECONDS));
         all.add(new IdleBridge());
+        all.add(new IdleDaemon());
         all.add(new SwitchoverPause());
         all.add(new CommandLatency());
         all.add(new BusyPartitions());
