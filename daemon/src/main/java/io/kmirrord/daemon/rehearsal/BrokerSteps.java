@@ -17,7 +17,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -25,6 +27,8 @@ import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.DescribeConfigsRequest;
+import org.apache.kafka.common.requests.DescribeConfigsResponse;
 import org.apache.kafka.common.requests.DescribeQuorumRequest;
 import org.apache.kafka.common.requests.DescribeQuorumResponse;
 import org.apache.kafka.common.requests.EndTxnRequest;
@@ -35,6 +39,8 @@ import org.apache.kafka.common.requests.MetadataResponse;
 final class BrokerSteps {
     /** A running voter fetches at least twice a second. */
     private static final long SILENT_MS = 10_000;
+
+    private static final String MAX_TIMEOUT = "transaction.max.timeout.ms";
 
     private final StateTopicConfig config;
     private final int nodeId;
@@ -65,7 +71,9 @@ final class BrokerSteps {
             return List.of();
         }
         metadata.get().data().topics().forEach(this::checkPermissions);
-        return reachable(metadata.get().brokers()).stream()
+        List<Node> reachable = reachable(metadata.get().brokers());
+        reachable.stream().filter(broker -> broker.id() == nodeId).forEach(this::checkTransactionTimeout);
+        return reachable.stream()
                 .min(Comparator.comparing(broker -> broker.id() != nodeId))
                 .map(this::voters)
                 .orElse(List.of());
@@ -121,6 +129,28 @@ final class BrokerSteps {
         return brokers.stream()
                 .filter(broker -> responses.containsKey(broker.idString()))
                 .toList();
+    }
+
+    /**
+     * Kafka checks the limit only when a producer starts, so the running one hides it until an outage replaces that producer. Starting one
+     * here would fence it. Each daemon reads the limit of its own broker, unless it lacks the permission, which a stop does not need.
+     */
+    private void checkTransactionTimeout(Node broker) {
+        DescribeConfigsRequestData request = new DescribeConfigsRequestData()
+                .setResources(List.of(new DescribeConfigsRequestData.DescribeConfigsResource()
+                        .setResourceType(ConfigResource.Type.BROKER.id())
+                        .setResourceName(broker.idString())
+                        .setConfigurationKeys(List.of(MAX_TIMEOUT))));
+        send(broker, new DescribeConfigsRequest.Builder(request)).stream()
+                .flatMap(response -> ((DescribeConfigsResponse) response).data().results().stream())
+                .flatMap(result -> result.configs().stream())
+                .map(entry -> Integer.parseInt(entry.value().strip()))
+                .filter(limitMs -> limitMs < ClientSettings.MAX_TRANSACTION_TIMEOUT_MS)
+                .forEach(limitMs -> failures.add(new Failed(
+                        RehearsalReason.TRANSACTIONS_REJECTED,
+                        broker.idString(),
+                        "broker " + broker.id() + " has " + MAX_TIMEOUT + "=" + limitMs
+                                + ", but the daemons need at least " + ClientSettings.MAX_TRANSACTION_TIMEOUT_MS)));
     }
 
     private List<Integer> voters(Node broker) {

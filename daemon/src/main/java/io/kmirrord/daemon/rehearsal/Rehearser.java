@@ -157,7 +157,10 @@ public final class Rehearser implements StateTopic.Listener, AutoCloseable {
         }
         if (failures.stream()
                 .map(Failed::reason)
-                .allMatch(Set.of(RehearsalReason.CONTROLLER_UNUSABLE, RehearsalReason.DIRECTORY_UNUSABLE)::contains)) {
+                .allMatch(Set.of(
+                        RehearsalReason.TRANSACTIONS_REJECTED,
+                        RehearsalReason.CONTROLLER_UNUSABLE,
+                        RehearsalReason.DIRECTORY_UNUSABLE)::contains)) {
             credentials.ifPresent(live -> live.retireBefore(testedRevision));
         }
         Rehearsal result = new Rehearsal(requests, history.next(failures, startNs));

@@ -96,6 +96,11 @@ record SilentFault(String name, Change change, List<String> printed) {
                                 SilentFault::connectionLimit,
                                 "a new connection to it failed",
                                 "let the brokers connect"),
+                        of(
+                                "a lowered transaction.max.timeout.ms",
+                                SilentFault::shortTransactions,
+                                "transaction.max.timeout.ms=5000",
+                                "raise transaction.max.timeout.ms"),
                         of("a stopped controller", SilentFault::stoppedController),
                         of("a narrowed topics.allowed", SilentFault::narrowedTopics)));
     }
@@ -107,7 +112,7 @@ record SilentFault(String name, Change change, List<String> printed) {
     }
 
     private static SilentFault without(AclBinding acl) {
-        String right = acl.entry().operation() + " on " + acl.pattern().name();
+        String right = acl.entry().operation() + " on " + acl.pattern().name().replace("*", "all groups");
         List<String> printed = switch (right) {
             case "READ on __mirror_state" -> List.of("needs READ on topic __mirror_state", GRANT);
             // The daemon cannot report anything to mirrorctl.
@@ -169,6 +174,14 @@ record SilentFault(String name, Change change, List<String> printed) {
                         .all());
             }
         };
+    }
+
+    private static AutoCloseable shortTransactions(Standby standby) {
+        KafkaNode broker = standby.site.cluster().node(1);
+        broker.reconfigure(options -> options.property("transaction.max.timeout.ms", "5000"))
+                .restart();
+        return () -> broker.reconfigure(options -> options.property("transaction.max.timeout.ms", "15000"))
+                .restart();
     }
 
     private static AutoCloseable stoppedController(Standby standby) {

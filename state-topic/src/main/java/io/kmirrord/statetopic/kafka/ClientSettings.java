@@ -24,7 +24,8 @@ public final class ClientSettings {
      */
     public static final int MIN_TRANSACTION_TIMEOUT_MS = 10_000;
 
-    private static final int MAX_TRANSACTION_TIMEOUT_MS = 15_000;
+    /** The longest timeout of a daemon's transactions, which the brokers' {@code transaction.max.timeout.ms} must allow. */
+    public static final int MAX_TRANSACTION_TIMEOUT_MS = 15_000;
 
     private static final int DELIVERY_TIMEOUT_MS = 8_000;
     private static final int REQUEST_TIMEOUT_MS = 4_000;

@@ -15,6 +15,9 @@ public enum RehearsalReason {
     BROKER_UNREACHABLE(
             "a daemon cannot open new connections to a running broker of the destination",
             "check the daemon's bootstrap.servers, the firewall, and the broker's listener and connection limits"),
+    TRANSACTIONS_REJECTED(
+            "a broker of the destination would reject the daemons' transactions",
+            "raise transaction.max.timeout.ms in the broker's properties, and restart the broker"),
     CONTROLLER_UNUSABLE(
             "a controller could not open the mirror's topics",
             "run every controller with a storage bridge that supports its Kafka version, and let the brokers connect to it"),

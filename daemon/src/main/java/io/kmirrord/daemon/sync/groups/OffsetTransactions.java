@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
+import io.kmirrord.statetopic.kafka.ClientSettings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -53,7 +54,7 @@ final class OffsetTransactions {
 
     private static final String NO_MEMBER = "kmirrord";
     /** A group of a transaction whose holder died has no stable offsets until the transaction ends. */
-    private static final int TRANSACTION_TIMEOUT_MS = 15_000;
+    private static final int TRANSACTION_TIMEOUT_MS = ClientSettings.MAX_TRANSACTION_TIMEOUT_MS;
 
     private static final long RETRY_MS = 10_000;
     /** Short enough that one unavailable coordinator does not time out the transaction of the other groups. */
