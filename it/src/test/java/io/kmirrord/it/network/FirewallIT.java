@@ -109,6 +109,24 @@ final class FirewallIT {
 
     @Test
     @Order(2)
+    void noConnectionOfAQuietMirrorIdlesUntilALoadBalancerDropsIt() {
+        Duration dropped = Duration.ofMinutes(3);
+        east("rpo set west --topics orders --max 60s --yes");
+        SOON.atMost(dropped.multipliedBy(2)).during(dropped.plusSeconds(5)).until(() -> {
+            assertThat(LINKS)
+                    .flatMap(FaultLink::connections)
+                    .isNotEmpty()
+                    .allSatisfy(connection -> assertThat(connection.idle()).isLessThan(dropped));
+            return true;
+        });
+        Records.write(west, "orders", 2, 10);
+        east("sync west");
+        await("plan failover west", "now: 0 records");
+        east("rpo release west --yes");
+    }
+
+    @Test
+    @Order(3)
     void forgottenConnectionsNeitherReachAnRpoLimitNorLookLikeALostSource() throws Exception {
         east("rpo set west --topics orders --max 60s --yes");
         try (Producer<String, String> producer =
@@ -126,7 +144,7 @@ final class FirewallIT {
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     void oneSlowBrokerIsNoLostSource() {
         LINKS.get(1).change(good -> good.withDelay(Duration.ofSeconds(8)));
         try {
@@ -140,7 +158,7 @@ final class FirewallIT {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void theLossIncludesTopicsThatWereNotBeingReplicated() {
         east("pause west --topics paused");
         east("failover west --drill --topics drilled --yes");

@@ -3,6 +3,7 @@ package io.kmirrord.testkit.fault;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
+import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
@@ -21,13 +22,15 @@ public final class LinkConnection {
     private Conditions conditions;
     private @Nullable Channel target;
     private boolean closed;
+    private volatile long usedNanos = System.nanoTime();
 
     LinkConnection(Channel client, Conditions conditions, IntConsumer fromTarget, Consumer<LinkConnection> whenClosed) {
         this.client = client;
         this.conditions = conditions;
         this.whenClosed = whenClosed;
-        this.toTarget = new Pipe(Direction.TO_TARGET, conditions, bytes -> {});
-        this.toClient = new Pipe(Direction.TO_CLIENT, conditions, fromTarget);
+        IntConsumer used = bytes -> usedNanos = System.nanoTime();
+        this.toTarget = new Pipe(Direction.TO_TARGET, conditions, used);
+        this.toClient = new Pipe(Direction.TO_CLIENT, conditions, used.andThen(fromTarget));
         var unused = client.closeFuture().addListener(done -> oneSideClosed());
     }
 
@@ -49,6 +52,11 @@ public final class LinkConnection {
         }
         toTarget.connect(server);
         toClient.connect(client);
+    }
+
+    /** Returns the time since either side last sent a byte. */
+    public Duration idle() {
+        return Duration.ofNanos(System.nanoTime() - usedNanos);
     }
 
     /** Changes the conditions of this connection. */
