@@ -29,6 +29,9 @@ record BatchScan(
         int firstEpoch,
         int lastEpoch,
         int largestBatch) {
+    /** For each marker of an append, Kafka visits its producer's later transactions in that append, which takes quadratic time. */
+    static final int MOST_MARKERS = 128;
+
     static final int LENGTH_OFFSET = 8;
     static final int EPOCH_OFFSET = 12;
     static final int MAGIC_OFFSET = 16;
@@ -125,15 +128,20 @@ record BatchScan(
 
     /**
      * Returns how many bytes of whole batches from position on fit into a size, at least one batch.
+     * They include at most {@link #MOST_MARKERS} control batches.
      *
      * @throws BridgeException as {@link #of}
      */
     static int bytesFitting(ByteBuffer chunk, int maxBytes) throws BridgeException {
         int at = chunk.position();
-        while (at < chunk.limit()) {
+        int markers = 0;
+        while (at < chunk.limit() && markers < MOST_MARKERS) {
             int size = sizeOf(chunk, at);
             if (at > chunk.position() && at - chunk.position() + size > maxBytes) {
                 break;
+            }
+            if ((chunk.getShort(at + ControlBatch.ATTRIBUTES_OFFSET) & ControlBatch.ATTRIBUTE_CONTROL) != 0) {
+                markers++;
             }
             at += size;
         }

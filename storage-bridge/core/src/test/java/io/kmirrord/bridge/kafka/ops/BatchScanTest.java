@@ -13,6 +13,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class BatchScanTest {
 
@@ -116,5 +118,17 @@ final class BatchScanTest {
         ByteBuffer overflow = batch(0, 1, 1, (byte) 2);
         overflow.putLong(0, Long.MAX_VALUE).putInt(BatchScan.LAST_OFFSET_DELTA_OFFSET, 1);
         assertThat(refusal(overflow).code()).isEqualTo(ErrorCode.CORRUPT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPieceEndsFewTransactions(boolean commit) throws BridgeException {
+        ByteBuffer marker = commit ? ControlBatch.commit(1, 7, (short) 0, 0) : ControlBatch.abort(1, 7, (short) 0, 0);
+        ByteBuffer chunk = ByteBuffer.allocate(10_000 * marker.remaining());
+        while (chunk.hasRemaining()) {
+            chunk.put(marker.duplicate());
+        }
+        assertThat(BatchScan.bytesFitting(chunk.flip(), Integer.MAX_VALUE))
+                .isEqualTo(BatchScan.MOST_MARKERS * marker.remaining());
     }
 }
