@@ -4,6 +4,7 @@ package io.kmirrord.daemon.partition;
 import io.kmirrord.daemon.replication.CopySettings;
 import io.kmirrord.daemon.replication.FetchRounds;
 import io.kmirrord.daemon.replication.LimitedTopics;
+import io.kmirrord.daemon.source.OutageLog;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceView;
 import io.kmirrord.daemon.source.SourceWatcher;
@@ -43,6 +44,7 @@ final class MirrorRuntime implements AutoCloseable {
             SourceSettings settings,
             SourceConnection connection,
             EngineParts parts,
+            OutageLog outages,
             Consumer<SourceView> listener) {
         this.name = name;
         this.connection = connection;
@@ -64,7 +66,11 @@ final class MirrorRuntime implements AutoCloseable {
                 seen -> {
                     view = seen;
                     listener.accept(seen);
-                });
+                },
+                problem -> outages.failed(
+                        settings.profile().isEmpty() ? String.join(",", settings.bootstrap()) : settings.profile(),
+                        connection.client().clusterId(),
+                        problem));
         watcher.start();
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.partition;
 
+import io.kmirrord.daemon.source.OutageLog;
 import io.kmirrord.daemon.source.SourceView;
 import io.kmirrord.daemon.source.profile.ProfileException;
 import io.kmirrord.statemachine.decision.FailureCode;
@@ -26,6 +27,7 @@ final class MirrorSources implements AutoCloseable {
     private final EngineParts parts;
     private final BiConsumer<String, SourceView> viewed;
     private final Runnable settled;
+    private final OutageLog outages = new OutageLog();
     /** Completed once it is known how the source is reached, or that it cannot be. */
     private final Map<String, CompletableFuture<MirrorSource>> sources = new ConcurrentHashMap<>();
 
@@ -97,7 +99,7 @@ final class MirrorSources implements AutoCloseable {
                 refuse(name, source, ofHost ? FailureCode.SOURCE_PROFILE_UNUSABLE : FailureCode.SETTINGS_UNUSABLE, why);
             } else {
                 MirrorRuntime runtime = new MirrorRuntime(
-                        name, settings.source(), connection, parts, view -> viewed.accept(name, view));
+                        name, settings.source(), connection, parts, outages, view -> viewed.accept(name, view));
                 runtimes.put(name, runtime);
                 source.complete(runtime.source());
             }

@@ -41,6 +41,7 @@ public final class SourceWatcher {
     private final Supplier<Set<String>> topics;
     private final Duration interval;
     private final Consumer<SourceView> listener;
+    private final Consumer<String> unreachable;
     /** Wall clock; the start of the watcher before the first answer. */
     private volatile long answeredMs = System.currentTimeMillis();
 
@@ -65,14 +66,16 @@ public final class SourceWatcher {
      *
      * @param topics to ask for; called on the queue
      * @param listener called with each view that differs from the one before, on the queue
+     * @param unreachable called with the reason of each failed request that the source has not rejected, on the queue
      */
     public SourceWatcher(
             EventQueue queue,
             WireClient source,
             Supplier<Set<String>> topics,
             Duration interval,
-            Consumer<SourceView> listener) {
-        this(queue, source, topics, interval, listener, AWAY);
+            Consumer<SourceView> listener,
+            Consumer<String> unreachable) {
+        this(queue, source, topics, interval, listener, unreachable, AWAY);
     }
 
     SourceWatcher(
@@ -81,7 +84,9 @@ public final class SourceWatcher {
             Supplier<Set<String>> topics,
             Duration interval,
             Consumer<SourceView> listener,
+            Consumer<String> unreachable,
             Duration away) {
+        this.unreachable = unreachable;
         this.away = away;
         this.queue = queue;
         this.source = source;
@@ -211,10 +216,12 @@ public final class SourceWatcher {
 
     private void failed(@Nullable Throwable problem) {
         String text = String.valueOf(problem == null ? null : problem.getMessage());
-        if (!text.equals(lastProblem)) {
+        if (!isFinal(problem)) {
+            unreachable.accept(text);
+        } else if (!text.equals(lastProblem)) {
             LOG.warn("failed to fetch source metadata; retrying every {} ms: {}", interval.toMillis(), text);
-            lastProblem = text;
         }
+        lastProblem = text;
         if (problem instanceof WireException wire && isFinal(wire)) {
             view = new SourceView(
                     view.topics(),

@@ -31,7 +31,8 @@ final class SourceWatcherTest {
     private final FakeSource source = new FakeSource();
     private final EventQueue queue = new EventQueue("kmirrord-node");
     private final BlockingQueue<SourceView> views = new LinkedBlockingQueue<>();
-    private final SourceWatcher watcher = new SourceWatcher(queue, source, Set::of, Duration.ofMillis(20), views::add);
+    private final SourceWatcher watcher =
+            new SourceWatcher(queue, source, Set::of, Duration.ofMillis(20), views::add, problem -> {});
 
     @AfterEach
     void close() {
@@ -141,8 +142,8 @@ final class SourceWatcherTest {
 
     private SourceWatcher rejectedWith(Errors error) {
         source.refuseMetadata(WireException.found(error, "no metadata"));
-        SourceWatcher impatient =
-                new SourceWatcher(queue, source, Set::of, Duration.ofMillis(20), views::add, Duration.ofMillis(250));
+        SourceWatcher impatient = new SourceWatcher(
+                queue, source, Set::of, Duration.ofMillis(20), views::add, problem -> {}, Duration.ofMillis(250));
         impatient.start();
         return impatient;
     }

@@ -82,7 +82,8 @@ final class LeaderWatch {
         Futures.onDone(
                 client.metadata(new TopicSelection.Names(topics)), metadata -> loop.execute(() -> again(0)), error -> {
                     if (!closed) {
-                        LOG.warn("failed to look up leaders (topics: {}): {}", topics.size(), error.getMessage());
+                        // The callers see the outage in their own requests, and this repeats with every back-off.
+                        LOG.debug("failed to look up leaders (topics: {}): {}", topics.size(), error.getMessage());
                     }
                     synchronized (this) {
                         stale.addAll(topics);
