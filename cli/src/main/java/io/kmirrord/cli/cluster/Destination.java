@@ -49,11 +49,6 @@ import org.jspecify.annotations.Nullable;
  * {@link io.kmirrord.cli.io.CliException}s.
  */
 public final class Destination implements AutoCloseable {
-    private static final Duration AT_HAND = Duration.ofSeconds(3);
-    private static final Duration AT_HAND_PER_PARTITION = Duration.ofNanos(100_000);
-
-    /** For the reader to return what it has found. */
-    private static final Duration AT_HAND_ENDING = Duration.ofSeconds(1);
 
     private final StateTopic topic;
     private final StateWriter writer;
@@ -64,10 +59,15 @@ public final class Destination implements AutoCloseable {
     private final Clock clock;
     private final long openedMs;
     private final BlockingQueue<Boolean> changes = new ArrayBlockingQueue<>(1);
-    private final Map<Integer, Long> heardMs = new ConcurrentHashMap<>();
-    private final List<String> warnings = new CopyOnWriteArrayList<>();
+    private final SharedReads reads;
+
+    /** The {@link #changes} of each {@link #sharedWith} result, by its mirror. */
+    private final Map<String, BlockingQueue<Boolean>> sharers = new ConcurrentHashMap<>();
+
+    private final Map<Integer, Long> heardMs;
+    private final List<String> warnings;
     /** Topics that this user may not describe. */
-    private final Set<String> hidden = new ConcurrentSkipListSet<>();
+    private final Set<String> hidden;
 
     /** Takes over what it is given: {@link #close} closes it. */
     public Destination(
@@ -85,12 +85,19 @@ public final class Destination implements AutoCloseable {
         this.clock = clock;
         this.openedMs = clock.millis();
         this.limit = config.timeout().plusSeconds(10);
+        this.reads = new SharedReads(topics, progress, config.timeout(), limit);
+        this.heardMs = new ConcurrentHashMap<>();
+        this.warnings = new CopyOnWriteArrayList<>();
+        this.hidden = new ConcurrentSkipListSet<>();
         topic.listen(new StateTopic.Listener() {
             @Override
             public void changed(StateView view, List<StateRecord> records) {
                 for (var record : records) {
                     if (record.key() instanceof RecordKey.Heartbeat heartbeat && record.value() != null) {
                         heardMs.put(heartbeat.nodeId(), clock.millis());
+                    }
+                    if (record.key() instanceof RecordKey.OfMirror key) {
+                        sharers.getOrDefault(key.mirror(), changes).offer(true);
                     }
                 }
                 changes.offer(true);
@@ -101,6 +108,28 @@ public final class Destination implements AutoCloseable {
                 changes.offer(true);
             }
         });
+    }
+
+    private Destination(Destination shared) {
+        topic = shared.topic;
+        writer = shared.writer;
+        progress = shared.progress;
+        topics = shared.topics;
+        config = shared.config;
+        clock = shared.clock;
+        openedMs = shared.openedMs;
+        limit = shared.limit;
+        reads = shared.reads;
+        heardMs = shared.heardMs;
+        warnings = shared.warnings;
+        hidden = shared.hidden;
+    }
+
+    /** Returns the same clients for another thread, whose waits only one mirror's records end early. The caller does not close the result. */
+    public Destination sharedWith(String mirror) {
+        Destination shared = new Destination(this);
+        sharers.put(mirror, shared.changes);
+        return shared;
     }
 
     /** Asks the view once it holds everything acknowledged before this call. */
@@ -150,7 +179,7 @@ public final class Destination implements AutoCloseable {
         return CommandWaits.await(first, limit, "reading the state topic");
     }
 
-    /** Writes, and returns once it is acknowledged. After the first write, any thread may call it. */
+    /** Writes, and returns once it is acknowledged. Any thread may call it. */
     public void write(List<StateRecord> records) {
         if (!records.isEmpty()) {
             CommandWaits.await(writer.write(records), limit, "writing to the state topic");
@@ -192,7 +221,7 @@ public final class Destination implements AutoCloseable {
             @Nullable String mirror, Predicate<String> wanted, boolean rates) {
         ProgressNeed need = read(view -> ProgressNeed.of(view, mirror, wanted, rates));
         try {
-            return CommandWaits.await(progress.read(need, config.timeout()), limit, "reading the progress topic");
+            return reads.progress(need);
         } catch (CliException e) {
             warnings.add("offsets and replication lag are unknown: " + e.getMessage());
             return Map.of();
@@ -203,10 +232,7 @@ public final class Destination implements AutoCloseable {
     public Map<PartitionId, PartitionProgress> progressAtHand(String mirror, Predicate<String> wanted) {
         try {
             ProgressNeed need = read(view -> ProgressNeed.of(view, mirror, wanted, false));
-            Duration patience = AT_HAND.plus(
-                    AT_HAND_PER_PARTITION.multipliedBy(need.leaderEpochs().size()));
-            return CommandWaits.await(
-                    progress.read(need, patience), patience.plus(AT_HAND_ENDING), "reading the progress topic");
+            return reads.progressAtHand(need);
         } catch (CliException e) {
             return Map.of();
         }
@@ -218,7 +244,7 @@ public final class Destination implements AutoCloseable {
 
     /** Returns the topics that there are, see {@link TopicLookup#describe}. */
     public Map<String, DestinationTopic> topics(Collection<String> names) {
-        var found = names.isEmpty() ? Map.<String, DestinationTopic>of() : topics.describe(names);
+        var found = names.isEmpty() ? Map.<String, DestinationTopic>of() : reads.topics(names);
         found.forEach((name, topic) -> {
             if (topic.isHidden()) {
                 hidden.add(name);
@@ -254,7 +280,7 @@ public final class Destination implements AutoCloseable {
 
     /** Returns the ids of the brokers that are up. */
     public Set<Integer> brokers() {
-        return topics.brokers();
+        return reads.brokers();
     }
 
     /** Returns the lookup of the cluster's topics, which this object closes. */

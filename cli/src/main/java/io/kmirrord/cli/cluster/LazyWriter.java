@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Opens a writer with the first write: its producer asks the cluster for an id, for which a principal that may only read has no
- * right. For one thread.
+ * right. Thread-safe.
  */
 final class LazyWriter implements StateWriter {
     private final Supplier<StateWriter> opening;
@@ -21,7 +21,7 @@ final class LazyWriter implements StateWriter {
     }
 
     @Override
-    public CompletableFuture<Void> write(List<StateRecord> records) {
+    public synchronized CompletableFuture<Void> write(List<StateRecord> records) {
         var present = writer;
         if (present == null) {
             present = opening.get();
@@ -31,12 +31,12 @@ final class LazyWriter implements StateWriter {
     }
 
     @Override
-    public boolean isFenced() {
+    public synchronized boolean isFenced() {
         return writer != null && writer.isFenced();
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         if (writer != null) {
             writer.close();
         }

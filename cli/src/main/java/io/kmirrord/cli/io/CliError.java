@@ -227,6 +227,14 @@ public enum CliError {
             2072,
             "mirror '%s' has exceeded its quota in the state topic, and nothing was changed: %s",
             "stop the client that repeats its requests, which `mirrorctl history {1:MIRROR}` or the admin API's log names, and retry later. The quota never rejects a failover"),
+    UNKNOWN_SOURCE(
+            2073,
+            "--source '%s' does not identify one source cluster: %s",
+            "pass a source as `mirrorctl list` shows it, or its cluster id, or name the mirrors instead"),
+    SITE_NOT_AGREED(
+            2074,
+            "the failover of %s was not confirmed, so nothing was changed: %s",
+            "type the requested word at the prompt; in a script, pass --yes"),
 
     NOT_AUTHORIZED(
             3001,

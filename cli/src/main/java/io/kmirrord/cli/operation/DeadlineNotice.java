@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -32,12 +31,12 @@ final class DeadlineNotice {
         for (Deadline deadline : destination.read(view -> deadlines(view, after, topics))) {
             (after.drilled().contains(deadline.topic()) ? drill : failback).add(deadline);
         }
-        List<String> notes = new ArrayList<>();
-        if (!drill.isEmpty()) {
-            notes.add("end the drill " + consequence(drill, nowMs));
-        }
+        ChangeReport noted = drill.isEmpty()
+                ? report
+                : report.withExpiry(new ChangeReport.Expiry(
+                        drill.get(0).atMs(), "end the drill " + consequence(drill, nowMs), List.of()));
         if (failback.isEmpty()) {
-            return report.with(notes, Map.of());
+            return noted;
         }
         List<String> commands = failback.stream()
                 .map(one -> "to extend that deadline, run now: "
@@ -46,9 +45,8 @@ final class DeadlineNotice {
                                 one.topic(),
                                 TombstoneHistory.RETENTION + "=" + (one.retentionMs() + WEEK_MS)))
                 .toList();
-        notes.add("fail back " + consequence(failback, nowMs));
-        notes.addAll(commands);
-        return report.with(notes, Map.of())
+        return noted.withExpiry(new ChangeReport.Expiry(
+                        failback.get(0).atMs(), "fail back " + consequence(failback, nowMs), commands))
                 .folding(commands.subList(1, commands.size()), "--all lists that command for every compacted topic");
     }
 

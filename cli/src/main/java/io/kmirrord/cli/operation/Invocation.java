@@ -27,6 +27,7 @@ import java.util.function.Supplier;
  * @param stamps a new id at each call, with the time and the operator
  * @param notes receives progress and warnings
  * @param interactive whether a terminal shows the notes
+ * @param quiet whether the caller reports progress and interruptions instead
  */
 public record Invocation(
         String mirror,
@@ -35,19 +36,38 @@ public record Invocation(
         Clock clock,
         Supplier<Stamp> stamps,
         Consumer<String> notes,
-        boolean interactive) {
+        boolean interactive,
+        boolean quiet) {
     /** More than clocks of hosts differ by: beyond it a heartbeat is of a host without a clock. */
     private static final long CLOCKS_MS = 3_600_000;
 
+    public Invocation(
+            String mirror,
+            Endpoint cluster,
+            Destinations destinations,
+            Clock clock,
+            Supplier<Stamp> stamps,
+            Consumer<String> notes,
+            boolean interactive) {
+        this(mirror, cluster, destinations, clock, stamps, notes, interactive, false);
+    }
+
     /** Returns the same context for another mirror. */
     public Invocation about(String other) {
-        return new Invocation(other, cluster, destinations, clock, stamps, notes, interactive);
+        return new Invocation(other, cluster, destinations, clock, stamps, notes, interactive, quiet);
     }
 
     /** Returns the same context, for notes whose commands are for a named cluster. */
     public Invocation notingOn(String name) {
         return new Invocation(
-                mirror, cluster, destinations, clock, stamps, line -> note(Commands.on(name, line)), interactive);
+                mirror,
+                cluster,
+                destinations,
+                clock,
+                stamps,
+                line -> note(Commands.on(name, line)),
+                interactive,
+                quiet);
     }
 
     public Stamp stamp() {
@@ -56,6 +76,12 @@ public record Invocation(
 
     public void note(String line) {
         notes.accept(line);
+    }
+
+    public void noteProgress(String line) {
+        if (!quiet) {
+            note(line);
+        }
     }
 
     /** Opens the state topic; with {@code create}, a missing one is created. */
@@ -118,7 +144,7 @@ public record Invocation(
 
     /** Returns a printer of progress lines, each of which starts with the prefix. */
     public ProgressLines progress(String prefix) {
-        return new ProgressLines(line -> note(prefix + line), interactive, System::nanoTime);
+        return new ProgressLines(line -> noteProgress(prefix + line), interactive, System::nanoTime);
     }
 
     /**

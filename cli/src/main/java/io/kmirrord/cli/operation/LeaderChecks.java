@@ -86,7 +86,7 @@ final class LeaderChecks {
         endNs = System.nanoTime() + timeout.toNanos();
         try {
             if (!check(topics) && !left().isNegative()) {
-                call.note(report.verb() + " " + facts.mirror() + ": stopped; waiting for the leaders of "
+                call.noteProgress(report.verb() + " " + facts.mirror() + ": stopped; waiting for the leaders of "
                         + Plural.of(pending.size(), "partition") + " to confirm that they accept writes");
                 call.waiter(destination, left(), INTERRUPTED)
                         .until(

@@ -6,7 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Prints on Ctrl-C which work continues without the command. Stateless. */
-final class InterruptNotice {
+public final class InterruptNotice {
     private static final Logger LOG = LoggerFactory.getLogger(InterruptNotice.class);
 
     private InterruptNotice() {}
@@ -16,7 +16,7 @@ final class InterruptNotice {
      *
      * @param say prints the notice, if the program ends meanwhile
      */
-    static <T> T during(Runnable say, Supplier<T> wait) {
+    public static <T> T during(Runnable say, Supplier<T> wait) {
         var hook = new Thread(say, "mirrorctl-interrupted");
         Runtime.getRuntime().addShutdownHook(hook);
         try {

@@ -46,7 +46,8 @@ public record ChangeReport(
         @Nullable Figure loss,
         @Nullable List<RpoBound> rpoBounds,
         @JsonIgnore Map<Shortfall, String> shortfalls,
-        @JsonIgnore Layout layout)
+        @JsonIgnore Layout layout,
+        @JsonIgnore List<Expiry> expiries)
         implements Report {
     /** Key among the details: the summary of {@link #recoveryPoint}. */
     private static final String RECOVERY_POINT = "recovery point";
@@ -67,6 +68,13 @@ public record ChangeReport(
         /** Returns its key among the details of documents and of the history. */
         public String key() {
             return key;
+        }
+    }
+
+    /** A deadline of compacted topics, by the wall clock, with its note and those that say how to extend it. */
+    public record Expiry(long atMs, String note, List<String> extensions) {
+        List<String> notes() {
+            return Stream.concat(Stream.of(note), extensions.stream()).toList();
         }
     }
 
@@ -104,7 +112,8 @@ public record ChangeReport(
                 null,
                 null,
                 Map.of(),
-                Layout.PLAIN);
+                Layout.PLAIN,
+                List.of());
     }
 
     /** Returns the same with the recovery point of a consistent failover. */
@@ -123,6 +132,13 @@ public record ChangeReport(
             copy.notes = Stream.concat(notes.stream(), moreNotes.stream()).toList();
             copy.details = all;
         });
+    }
+
+    /** Returns the same with a deadline and its notes. */
+    public ChangeReport withExpiry(Expiry expiry) {
+        return changed(copy -> copy.expiries =
+                        Stream.concat(expiries.stream(), Stream.of(expiry)).toList())
+                .with(expiry.notes(), Map.of());
     }
 
     /** Returns the same with further shortfalls and their reasons. */
@@ -289,7 +305,8 @@ public record ChangeReport(
                 copy.loss,
                 copy.rpoBounds,
                 copy.shortfalls,
-                copy.layout);
+                copy.layout,
+                copy.expiries);
     }
 
     /** The components that {@link #changed} can replace. */
@@ -303,5 +320,6 @@ public record ChangeReport(
         private @Nullable List<RpoBound> rpoBounds = ChangeReport.this.rpoBounds;
         private Map<Shortfall, String> shortfalls = ChangeReport.this.shortfalls;
         private Layout layout = ChangeReport.this.layout;
+        private List<Expiry> expiries = ChangeReport.this.expiries;
     }
 }

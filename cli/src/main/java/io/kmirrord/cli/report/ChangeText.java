@@ -164,7 +164,7 @@ record ChangeText(ChangeReport report, boolean all) {
                 : List.of("", table.toString(), Screen.more(open.size() - limit, "partition"));
     }
 
-    private static String name(PartitionResult result) {
+    static String name(PartitionResult result) {
         return result.topic() + (result.partition() == PartitionResult.WHOLE_TOPIC ? "" : "-" + result.partition());
     }
 }

@@ -32,8 +32,9 @@ record LocalFailoverHint(String mirror, TopicPatterns patterns, OffsetGapPlan ga
 
     /** Returns the error, with the hint in its remedy if the state topic can be the cause. An unknown name alone is usually mistyped. */
     CliException addTo(CliException failure, BooleanSupplier stateIsSuspect) {
-        boolean unknownName =
-                failure.error() == CliError.UNKNOWN_MIRROR || failure.error() == CliError.NO_TOPIC_MATCHES;
+        boolean unknownName = failure.error() == CliError.UNKNOWN_MIRROR
+                || failure.error() == CliError.UNKNOWN_SOURCE
+                || failure.error() == CliError.NO_TOPIC_MATCHES;
         return StateTopicErrors.includes(failure) || (unknownName && stateIsSuspect.getAsBoolean())
                 ? failure.withAdvice(text())
                 : failure;

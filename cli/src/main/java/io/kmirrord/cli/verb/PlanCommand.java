@@ -3,14 +3,21 @@ package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.operation.failover.SiteRun;
 import io.kmirrord.cli.plan.DesiredStateVerb;
+import io.kmirrord.cli.plan.OffsetGapPlan;
+import io.kmirrord.cli.plan.SiteSelection;
+import io.kmirrord.cli.report.SiteReport;
 import io.kmirrord.cli.request.LazyState;
 import io.kmirrord.cli.request.Preview;
 import io.kmirrord.cli.request.Syntax;
+import java.util.Optional;
 import picocli.CommandLine;
 
 /** {@code mirrorctl plan failover} and {@code plan promote}. */
 final class PlanCommand extends MirrorRequestVerb<Preview> {
+
+    private Optional<SiteSelection> site = Optional.empty();
 
     private PlanCommand(Syntax<Preview> syntax) {
         super(syntax);
@@ -25,12 +32,26 @@ final class PlanCommand extends MirrorRequestVerb<Preview> {
     }
 
     @Override
+    void select() {
+        if (spec.findOption("--source") != null) {
+            site = SiteArguments.select(this);
+        }
+    }
+
+    @Override
     Destination openState() {
-        return openReadable(namedMirror());
+        return openReadable(site.isPresent() ? Optional.empty() : namedMirror());
     }
 
     @Override
     int run(Preview request, LazyState state) {
+        if (site.isPresent()) {
+            SiteRun.Options options = new SiteRun.Options(
+                    request.verb(), request.consistent().isPresent(), true, OffsetGapPlan.BY_SETTING);
+            SiteReport plan = new SiteRun(invocation(), state.get(), site.get(), options).plan();
+            state.get().warnings().stream().distinct().forEach(warning -> note("warning: " + warning));
+            return show(plan);
+        }
         int exitCode = super.run(request, state);
         if (request.consistent().isPresent()) {
             return exitCode;

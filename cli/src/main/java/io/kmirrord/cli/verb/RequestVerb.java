@@ -33,11 +33,15 @@ abstract class RequestVerb<R extends Request<?>> extends ClusterVerb {
 
     @Override
     final int run() {
+        select();
         R request = syntax.read(arguments());
         try (LazyState state = new LazyState(this::openState)) {
             return run(request, state);
         }
     }
+
+    /** Determines the mirrors before the other options are read, if the parser has not. */
+    void select() {}
 
     /** Carries out the request and prints its result. Returns the exit code. */
     abstract int run(R request, LazyState state);

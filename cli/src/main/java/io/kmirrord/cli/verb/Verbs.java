@@ -100,7 +100,7 @@ public final class Verbs {
                 "plan",
                 () -> group(
                         new Plan(),
-                        PlanCommand.of(DesiredStateVerb.FAILOVER, Preview.FAILOVER),
+                        SiteArguments.addTo(PlanCommand.of(DesiredStateVerb.FAILOVER, Preview.FAILOVER)),
                         PlanCommand.of(DesiredStateVerb.PROMOTE, Preview.PROMOTE),
                         new PlanSwitchoverCommand().line(),
                         PlanFailbackCommand.withOptionsOfStart()));
@@ -151,13 +151,15 @@ public final class Verbs {
                                 "On a terminal, prompts for confirmation unless --yes is given."));
         all.put(
                 "failover",
-                () -> new FailoverCommand()
-                        .named(
-                                "failover",
-                                "Makes the topics writable immediately, without the source.",
-                                "Records that have not been replicated stay only on the source, and open transactions are aborted.",
-                                "On a terminal, prompts for confirmation unless --yes is given.",
-                                "Offline partitions stop automatically when they have a leader again."));
+                () -> SiteArguments.addTo(
+                        new FailoverCommand()
+                                .named(
+                                        "failover",
+                                        "Makes the topics writable immediately, without the source.",
+                                        "Records that have not been replicated stay only on the source, and open transactions are aborted.",
+                                        "On a terminal, prompts for confirmation unless --yes is given.",
+                                        "Offline partitions stop automatically when they have a leader again.",
+                                        "Several mirrors fail over concurrently after one prompt, which a script must confirm with --yes.")));
         all.put(
                 "pause",
                 () -> new DesiredStateCommand<>(StateChange.PAUSE)

@@ -95,7 +95,7 @@ public record ConsistentRun(
         Waiter waiter = change.waiter(destination, "the failover may still start or be running; " + again());
         Opening opening = Opening.before(check()).with(plan.gap());
         destination.write(request.records());
-        call.note(VERB + " " + mirror() + ": waiting for the mirror's coordinator");
+        call.noteProgress(VERB + " " + mirror() + ": waiting for the mirror's coordinator");
         Outcome outcome = requests().await(waiter, key).orElseThrow(() -> timedOut(change, unanswered(expiresMs)));
         if (!outcome.done() && !has(outcome, ConsistentFailover.ABANDONED)) {
             if (drill && has(outcome, ConsistentFailover.NO_RECOVERY_POINT)) {
