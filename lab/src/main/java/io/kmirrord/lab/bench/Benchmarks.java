@@ -25,6 +25,7 @@ final class Benchmarks {
         all.add(new BusyPartitions());
         all.add(FailoverTime.SMALL);
         all.add(FailoverTime.LARGE);
+        all.add(new SiteFailover());
         all.add(new FailbackTime());
         all.add(new FailbackBytes());
         all.add(new Truncations());
