@@ -117,6 +117,10 @@ final class Examples {
                     "Export a salvage on the host that stores it",
                     "salvage export west orders-1/17-7-2 --to exported"),
             new Example(
+                    "salvage replay",
+                    "Produce the records that never reached east to TOPIC.recovered",
+                    "salvage replay east --cluster west --peer east"),
+            new Example(
                     "salvage prune",
                     "Preview the deletion of salvages older than 30 days",
                     "salvage prune west --older-than 30d --dry-run"),

@@ -41,6 +41,7 @@ final class MirrorctlTest {
         "salvage-list.txt, salvage list --help",
         "salvage-show.txt, salvage show --help",
         "salvage-export.txt, salvage export --help",
+        "salvage-replay.txt, salvage replay --help",
         "salvage-prune.txt, salvage prune --help",
         "stop.txt, stop --help",
         "failover.txt, failover --help",

@@ -223,9 +223,18 @@ public record FailbackPlan(
                 .filter(topic -> !reported.contains(topic.topic()))
                 .forEach(results::add);
         return report.with(notes(), roles())
-                .with(List.of(), older.details())
+                .with(replay(), older.details())
                 .withPartitions(results)
                 .withNext(next());
+    }
+
+    /** A repeated failback no longer sees what its first run truncated. */
+    private List<String> replay() {
+        return divergence.records() == 0 && direction.started().isEmpty()
+                ? List.of()
+                : List.of("to recover salvaged records, run `mirrorctl --cluster " + returned() + " salvage replay "
+                        + reverse.name() + " --peer " + active() + Commands.topics(selection())
+                        + "` on the broker hosts of " + returned());
     }
 
     /** Returns the operator's selection for the reverse mirror, in which a prefix gives the topics other names. */

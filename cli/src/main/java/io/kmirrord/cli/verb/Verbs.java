@@ -126,6 +126,7 @@ public final class Verbs {
                         new SalvageListCommand(),
                         new SalvageShowCommand(),
                         new SalvageExportCommand(),
+                        new SalvageReplayCommand(),
                         new SalvagePruneCommand().line()));
         all.put("state", () -> group(new State(), new StateExportCommand(), new StateImportCommand()));
         all.put("serve", ServeCommand::new);

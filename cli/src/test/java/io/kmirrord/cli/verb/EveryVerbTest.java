@@ -57,6 +57,7 @@ final class EveryVerbTest {
             "salvage list west",
             "salvage show west orders-0/1-1-1",
             "salvage export west orders-0/1-1-1 --to /tmp/none",
+            "salvage replay west orders-0/1-1-1",
             "salvage prune west orders-0/1-1-1",
             "state export",
             "state import /no/such/file");

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kmirrord.cli.fake.FakeCluster;
+import io.kmirrord.cli.fake.FakeCluster.Run;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
@@ -40,6 +41,26 @@ final class SalvageCommandTest {
                 Samples.salvage("west", "orders", 1, 2, 2, 31 * DAY_MS),
                 Samples.salvage("west", "users", 0, 3, 1, DAY_MS),
                 Samples.salvage("gone", "old", 0, 1, 3, 90 * DAY_MS));
+    }
+
+    @Test
+    void aReplayNamesTheHostsThatRemainUntilTheyHaveRun() {
+        String id = "orders-1/17-7-2";
+        Run run = cluster.run("salvage", "replay", "west", id);
+        assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
+        assertThat(run.out()).contains("run the same command on host-2");
+
+        cluster.state.seed(
+                new StateRecord(
+                        new RecordKey.Operation("west", "other"),
+                        new RecordValue.Operation("salvage replay", List.of("orders"), "ada", "host-2", "1", 1)),
+                new StateRecord(
+                        new RecordKey.OperationOutcome("west", "other"),
+                        new RecordValue.Outcome(false, "", -1, 1, Map.of(id, "18 records"))));
+        assertThat(cluster.run("salvage", "replay", "west", id).exitCode()).isZero();
+        assertThat(cluster.run("salvage", "replay", "west", id, "--to-original").exitCode())
+                .isEqualTo(ExitCode.PARTIAL);
+        assertThat(cluster.run("salvage", "replay", "west").err()).contains("--peer is missing");
     }
 
     /** Daemons that delete what they are asked to, except for some. */

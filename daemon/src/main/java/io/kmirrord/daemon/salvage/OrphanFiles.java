@@ -62,6 +62,7 @@ final class OrphanFiles {
         }
         if (ofManifest && !Files.exists(of)) {
             Files.deleteIfExists(data);
+            Files.deleteIfExists(Path.of(data + SalvageManifest.RECEIPT_SUFFIX));
         }
         Files.deleteIfExists(draft);
         LOG.info("removed {} and what it marked as not whole", draft);

@@ -210,6 +210,7 @@ final class SalvageStoreTest {
         SalvageStore store = store(4);
         SalvageManifest one = save(store, 7);
         SalvageManifest two = save(store, 8);
+        Files.writeString(Path.of(one.value().path() + SalvageManifest.RECEIPT_SUFFIX), "");
         store.delete(one);
         assertThat(store.list()).containsExactly(two);
         assertThat(files()).hasSize(2);

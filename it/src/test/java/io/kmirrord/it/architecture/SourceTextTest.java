@@ -31,9 +31,9 @@ final class SourceTextTest {
                     + "\\s*(\\.|::)(contains|startsWith|endsWith|matches|indexOf|lastIndexOf|split)\\b"
                     + "|\\.(contains|startsWith|endsWith|indexOf|lastIndexOf)\\(\\s*\"[^\"\\n]*[a-z] [a-z]");
 
-    /** These read messages of the JDK or a broker that have no type, or redact secrets. */
+    /** These read messages of the JDK or a broker that have no type, read the history of released versions, or redact secrets. */
     private static final Set<String> READ_MESSAGES =
-            Set.of("LoginProblems.java", "Problems.java", "SaslExchange.java", "Withheld.java");
+            Set.of("LoginProblems.java", "Problems.java", "ReplayHistory.java", "SaslExchange.java", "Withheld.java");
 
     private static final Pattern KEY_LOOKUP =
             Pattern.compile("\\bdetails(\\(\\))?\\s*\\.(get|getOrDefault|containsKey|remove)\\(");

@@ -19,6 +19,9 @@ public record SalvageManifest(RecordKey.Salvage key, RecordValue.Salvage value) 
     /** The suffix that a manifest adds to the name of its salvage file. */
     public static final String SUFFIX = ".manifest";
 
+    /** The suffix of the file in which mirrorctl records the replays of a salvage. */
+    public static final String RECEIPT_SUFFIX = ".replayed";
+
     /** Shared, because a new one takes milliseconds to analyze the records' classes. */
     private static final ExportFormat FORMAT = new ExportFormat();
 

@@ -14,8 +14,10 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.ApiVersions;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.clients.DefaultHostResolver;
 import org.apache.kafka.clients.HostResolver;
 import org.apache.kafka.clients.KafkaClient;
+import org.apache.kafka.clients.ManualMetadataUpdater;
 import org.apache.kafka.clients.Metadata;
 import org.apache.kafka.clients.NetworkClient;
 import org.apache.kafka.clients.admin.Admin;
@@ -99,6 +101,33 @@ public final class RoutedClients {
             network.close();
             throw unrouted(e);
         }
+    }
+
+    /**
+     * Creates a client for single requests to known brokers, without routes or a thread.
+     *
+     * @throws KafkaException if the properties cannot be used
+     */
+    public static NetworkClient network(Map<String, Object> properties) {
+        AdminClientConfig config = new AdminClientConfig(properties);
+        NetworkClient network = ClientUtils.createNetworkClient(
+                config,
+                List.of(),
+                config.getString(AdminClientConfig.CLIENT_ID_CONFIG),
+                new Metrics(),
+                "requests",
+                new LogContext(),
+                new ApiVersions(),
+                Time.SYSTEM,
+                1,
+                config.getInt(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG),
+                null,
+                new ManualMetadataUpdater(),
+                new DefaultHostResolver(),
+                null,
+                null);
+        AnswerLimit.of(network);
+        return network;
     }
 
     /**

@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.replay;
+
+import io.kmirrord.cli.report.ReplayReport;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+
+/** Decides which records of a salvage to replay. A transaction's outcome follows its records, so this takes a pass of its own. Not thread-safe. */
+final class LostRecords {
+    /** The lost records of one transaction, or all records to replay. */
+    private static final class Span {
+        long first = Long.MAX_VALUE;
+        long last = -1;
+        long records;
+        long oldestMs = Long.MAX_VALUE;
+        long newestMs = -1;
+        /** With {@link #lostEpoch}, identifies the transaction in the second pass. */
+        long lostOffset = -1;
+
+        int lostEpoch;
+        boolean torn;
+        boolean startUnknown;
+
+        void add(long count, long fromMs, long toMs) {
+            records += count;
+            oldestMs = fromMs < 0 ? oldestMs : Math.min(oldestMs, fromMs);
+            newestMs = Math.max(newestMs, toMs);
+        }
+    }
+
+    private final SelectedSalvage selected;
+    private final LostRange range;
+    private final AbortedAtStop stop;
+    private final Map<Long, Span> open = new TreeMap<>();
+    /** Producers with a transaction in the lost range. Only the first one can be torn. */
+    private final Set<Long> seen = new HashSet<>();
+
+    private final RecordSet committed = new RecordSet();
+    private final Span replayable = new Span();
+    private final List<ReplayReport.Transaction> reported = new ArrayList<>();
+    private long start = -1;
+    private long aborted;
+    private long mirrored;
+    private boolean hasMark;
+    private int largest;
+    private String compression = "none";
+
+    private LostRecords(SelectedSalvage selected, LostRange range, AbortedAtStop stop) {
+        this.selected = selected;
+        this.range = range;
+        this.stop = stop;
+    }
+
+    /** Reads and verifies the whole file. */
+    static LostRecords of(SelectedSalvage selected, LostRange range, AbortedAtStop stop, Consumer<String> progress)
+            throws IOException {
+        LostRecords lost = new LostRecords(selected, range, stop);
+        new SalvageFile(selected.salvage(), progress).read(0, lost::add);
+        if (lost.start >= 0) {
+            stop.firstOffsets().keySet().stream()
+                    .filter(id -> !lost.seen.contains(id))
+                    .forEach(id -> lost.transaction(id, -1));
+            lost.open.forEach((id, span) -> lost.report(id, span, ReplayReport.Kind.UNKNOWN));
+        }
+        return lost;
+    }
+
+    private boolean isLost(RecordBatch batch, long offset) {
+        return range.contains(offset, batch.partitionLeaderEpoch()) && !selected.isInEarlier(offset);
+    }
+
+    private void add(RecordBatch batch, long position) {
+        if (!isLost(batch, batch.lastOffset())) {
+            addMirrored(batch);
+            return;
+        }
+        start = start < 0 ? position : start;
+        if (batch.isControlBatch()) {
+            hasMark |= !batch.hasProducerId();
+            if (batch.hasProducerId()) {
+                SalvageFile.records(batch, marker -> end(batch, ControlRecordType.parse(marker.key())));
+            }
+            return;
+        }
+        Span span = batch.isTransactional() ? transaction(batch.producerId(), batch.baseSequence()) : replayable;
+        span.first = Math.min(span.first, batch.baseOffset());
+        span.last = batch.lastOffset();
+        if (span.lostOffset < 0) {
+            span.lostOffset = batch.baseOffset();
+            span.lostEpoch = batch.partitionLeaderEpoch();
+        }
+        SalvageFile.records(batch, record -> {
+            if (isLost(batch, record.offset())) {
+                span.add(1, record.timestamp(), record.timestamp());
+            }
+            if (record.sizeInBytes() > largest) {
+                largest = record.sizeInBytes();
+                compression = batch.compressionType().name;
+            }
+        });
+    }
+
+    private void addMirrored(RecordBatch batch) {
+        int count = Objects.requireNonNullElse(batch.countOrNull(), 1);
+        if (!batch.isControlBatch() && !range.contains(batch.lastOffset(), batch.partitionLeaderEpoch())) {
+            mirrored += count;
+        }
+        if (start >= 0) {
+            return;
+        }
+        if (batch.isControlBatch()) {
+            open.remove(batch.producerId());
+        } else if (batch.isTransactional() && count > 0) {
+            Span span = open.computeIfAbsent(batch.producerId(), id -> new Span());
+            span.first = Math.min(span.first, batch.baseOffset());
+            span.last = batch.lastOffset();
+            span.torn = true;
+        }
+    }
+
+    private Span transaction(long producerId, int sequence) {
+        Span span = open.computeIfAbsent(producerId, id -> new Span());
+        Long first = stop.firstOffsets().get(producerId);
+        // With complete evidence, the set need not grow with the number of producers.
+        if ((first != null || !stop.complete()) && seen.add(producerId)) {
+            if (first != null) {
+                span.first = Math.min(span.first, first);
+                span.torn = true;
+            }
+            span.last = span.last < 0 ? range.from() - 1 : span.last;
+            span.startUnknown = !span.torn
+                    && sequence != 0
+                    && range.from() > 0
+                    && selected.salvage().fromOffset() >= range.from();
+        }
+        return span;
+    }
+
+    private void end(RecordBatch marker, ControlRecordType type) {
+        Span span = transaction(marker.producerId(), -1);
+        open.remove(marker.producerId());
+        if (type != ControlRecordType.COMMIT) {
+            aborted += span.records;
+        } else if (span.torn) {
+            report(marker.producerId(), span, ReplayReport.Kind.TORN);
+        } else {
+            if (span.startUnknown) {
+                report(marker.producerId(), span, ReplayReport.Kind.POSSIBLY_TORN);
+            }
+            if (span.records > 0) {
+                committed.add(span.lostEpoch, span.lostOffset);
+                replayable.add(span.records, span.oldestMs, span.newestMs);
+            }
+        }
+    }
+
+    private void report(long producerId, Span span, ReplayReport.Kind kind) {
+        reported.add(new ReplayReport.Transaction(
+                selected.id(),
+                selected.salvage().topic(),
+                selected.salvage().partition(),
+                producerId,
+                kind,
+                span.startUnknown ? 0 : span.first,
+                span.last,
+                span.records));
+    }
+
+    /** Reads the lost part again, and passes on each record to replay with its leader epoch, in log order. */
+    void forEach(Consumer<String> progress, BiConsumer<Record, Integer> records) throws IOException {
+        Map<Long, Boolean> outcomes = new HashMap<>();
+        new SalvageFile(selected.salvage(), progress)
+                .read(start < 0 ? selected.salvage().bytes() : start, (batch, position) -> {
+                    int epoch = batch.partitionLeaderEpoch();
+                    if (!isLost(batch, batch.lastOffset())) {
+                        return;
+                    }
+                    if (batch.isControlBatch()) {
+                        SalvageFile.records(batch, marker -> outcomes.remove(batch.producerId()));
+                    } else if (!batch.isTransactional()
+                            || outcomes.computeIfAbsent(
+                                    batch.producerId(), id -> committed.contains(epoch, batch.baseOffset()))) {
+                        SalvageFile.records(batch, record -> {
+                            if (isLost(batch, record.offset())) {
+                                records.accept(record, epoch);
+                            }
+                        });
+                    }
+                });
+    }
+
+    long count() {
+        return replayable.records;
+    }
+
+    long oldestMs() {
+        return replayable.oldestMs;
+    }
+
+    long newestMs() {
+        return replayable.newestMs;
+    }
+
+    long aborted() {
+        return aborted;
+    }
+
+    long mirrored() {
+        return mirrored;
+    }
+
+    /** Returns whether the records follow a stop that the other cluster never replicated, as test records do. */
+    boolean hasMark() {
+        return hasMark;
+    }
+
+    /** Returns the codec of the largest record, which may not fit into a batch without it. */
+    String compression() {
+        return compression;
+    }
+
+    int largestBytes() {
+        return largest;
+    }
+
+    List<ReplayReport.Transaction> transactions() {
+        return reported;
+    }
+}

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.replay;
+
+import io.kmirrord.cli.plan.Patterns;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The entries of a mirror's history that concern a replay. Immutable.
+ *
+ * @param failbacks the topic patterns of each failback, by the generation that it started
+ * @param drillEnds generations that the end of a drill started
+ * @param replayed ids of the salvages that a run on any host has completed
+ */
+record ReplayHistory(Map<Long, TopicPatterns> failbacks, Set<Long> drillEnds, Set<String> replayed) {
+    /** Every release stores a failback and the end of a drill as a start, and names the command only in the outcome's summary. */
+    static ReplayHistory of(StateView view, String mirror, String verb) {
+        ReplayHistory history = new ReplayHistory(new HashMap<>(), new HashSet<>(), new HashSet<>());
+        view.operations(mirror).forEach((key, operation) -> {
+            if (view.get(new RecordKey.OperationOutcome(mirror, key.operationId()))
+                            .orElse(null)
+                    instanceof RecordValue.Outcome outcome) {
+                if (operation.verb().equals(verb)) {
+                    history.replayed.addAll(outcome.details().keySet());
+                } else if (outcome.message().startsWith("failback " + mirror + ":")) {
+                    history.failbacks.put(operation.atMs(), Patterns.parse(operation.topics()));
+                } else if (outcome.message().startsWith("end-drill " + mirror + ":")) {
+                    history.drillEnds.add(operation.atMs());
+                }
+            }
+        });
+        return history;
+    }
+
+    boolean hasLaterFailback(RecordValue.Salvage salvage) {
+        return failbacks.entrySet().stream()
+                .anyMatch(one ->
+                        one.getKey() > salvage.generation() && one.getValue().matches(salvage.topic()));
+    }
+}

@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.replay;
+
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.report.ReplayReport;
+import io.kmirrord.statemachine.settings.Names;
+import io.kmirrord.statemachine.view.RecordValue;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.jspecify.annotations.Nullable;
+
+/** The replay of one salvage on this host. For one use by one thread; blocks. */
+final class SalvageReplay {
+    /** The active cluster, and its name for the salvage's topic. */
+    record Active(TargetCluster cluster, String topic) {}
+
+    private final ReplayRun run;
+    private final SelectedSalvage selected;
+    private final RecordValue.Salvage salvage;
+    private final String originCluster;
+    private final Consumer<String> progress;
+    private final AtomicLong replayed = new AtomicLong();
+    private @Nullable LostRecords found;
+    private @Nullable String clusterName;
+    private @Nullable String targetName;
+
+    SalvageReplay(ReplayRun run, SelectedSalvage selected, String originCluster, Consumer<String> progress) {
+        this.run = run;
+        this.selected = selected;
+        this.salvage = selected.salvage();
+        this.originCluster = originCluster;
+        this.progress = progress;
+    }
+
+    /** Returns the result, also of a failure. A completed replay does not ask for the active cluster. */
+    ReplayReport.Row carryOut(Supplier<Active> active) {
+        String problem = null;
+        try (ReplayReceipt receipt = new ReplayReceipt(salvage, run.dryRun())) {
+            replay(receipt, active);
+        } catch (ReplayException e) {
+            problem = e.getMessage();
+        } catch (CliException e) {
+            problem = e.detail() + "; " + e.remedy();
+        } catch (AccessDeniedException e) {
+            problem = "no permission for " + e.getFile() + "; run the command as root on host " + salvage.host();
+        } catch (AuthorizationException e) {
+            problem = e.getMessage() + " Grant the permissions in docs/operate/salvage.md on the active cluster";
+        } catch (IOException | KafkaException e) {
+            problem = e + "; correct that, then repeat the command";
+        }
+        ReplayReport.Status done = run.dryRun() ? ReplayReport.Status.WOULD_REPLAY : ReplayReport.Status.REPLAYED;
+        return new ReplayReport.Row(
+                selected.id(),
+                salvage.topic(),
+                salvage.partition(),
+                salvage.host(),
+                problem == null ? done : ReplayReport.Status.FAILED,
+                clusterName,
+                targetName,
+                replayed.get(),
+                found == null || problem != null ? null : found.count() - replayed.get(),
+                found == null ? null : found.aborted(),
+                found == null ? null : found.mirrored(),
+                problem);
+    }
+
+    List<ReplayReport.Transaction> transactions() {
+        return found == null ? List.of() : found.transactions();
+    }
+
+    private void replay(ReplayReceipt receipt, Supplier<Active> active) throws IOException {
+        List<ReplayReceipt.Line> lines = receipt.lockAndRead().stream()
+                .filter(line -> line.crc32c() == salvage.crc32c())
+                .filter(line -> run.fromOffset()
+                        .map(from -> from == line.range().from())
+                        .orElse(true))
+                .toList();
+        LostRange range = lines.stream()
+                .findFirst()
+                .map(ReplayReceipt.Line::range)
+                .or(selected::range)
+                .orElseThrow(
+                        () -> new ReplayException(
+                                "it is a whole log, and the peer does not show up to which offset it was replicated;"
+                                        + " pass its ID with --from-offset and the LMO, which history --details shows on the cluster that stopped mirroring"));
+        AbortedAtStop stop = lines.isEmpty()
+                ? abortedAtStop(active.get(), range)
+                : lines.get(0).stop();
+        progress.accept("checking the file");
+        LostRecords lost = LostRecords.of(selected, range, stop, part -> progress.accept("checking the file, " + part));
+        if (lost.hasMark() && selected.inferred() && lost.count() > 0) {
+            throw new ReplayException(
+                    "its records follow a stop on this cluster, as those of a drill do; if they are not test records, pass its ID");
+        }
+        found = lost;
+        Optional<ReplayReceipt.Line> before = lines.stream()
+                .filter(line -> line.toOriginal() == run.toOriginal() && line.records() == lost.count())
+                .findFirst();
+        if (before.isPresent() && before.get().done()) {
+            clusterName = before.get().cluster();
+            targetName = before.get().target();
+        } else if (lost.count() > 0) {
+            deliver(receipt, before, active.get(), lost, range, stop);
+        }
+    }
+
+    private AbortedAtStop abortedAtStop(Active active, LostRange range) {
+        return active.cluster()
+                .topic(active.topic())
+                .filter(topic -> topic.hasId(salvage.topicId()) && salvage.partition() < topic.partitions())
+                .map(topic -> active.cluster()
+                        .abortedAt(
+                                new TopicPartition(active.topic(), salvage.partition()),
+                                range.from(),
+                                topic.isCompacted()))
+                .orElse(AbortedAtStop.UNKNOWN);
+    }
+
+    private void deliver(
+            ReplayReceipt receipt,
+            Optional<ReplayReceipt.Line> before,
+            Active active,
+            LostRecords lost,
+            LostRange range,
+            AbortedAtStop stop)
+            throws IOException {
+        TargetCluster cluster = active.cluster();
+        TopicPartition target =
+                new TopicPartition(active.topic() + (run.toOriginal() ? "" : ".recovered"), salvage.partition());
+        clusterName = cluster.name();
+        targetName = target.topic();
+        Optional<TargetTopic> existing = usable(cluster, target, lost);
+        if (before.isPresent()
+                && (existing.isEmpty()
+                        || !existing.get()
+                                .description()
+                                .topicId()
+                                .toString()
+                                .equals(before.get().targetId())
+                        || cluster.logStart(target) > before.get().targetOffset())) {
+            throw new ReplayException("a replay to " + before.get().target() + " on "
+                    + before.get().cluster() + " was interrupted, and " + cluster.name()
+                    + " does not have what it delivered; to send those records again, delete " + receipt.path());
+        }
+        if (existing.isEmpty() && run.dryRun()) {
+            replayed.set(lost.count());
+            return;
+        }
+        TargetTopic topic = existing.orElseGet(() -> cluster.create(
+                TargetTopic.recovered(target.topic(), target.partition(), cluster.topic(active.topic()))));
+        Delivery delivery = new Delivery(salvage, cluster, target, progress);
+        long end = cluster.logEnd(target);
+        long earliest = topic.hasId(salvage.topicId())
+                ? Math.min(
+                        range.from(),
+                        before.map(ReplayReceipt.Line::targetOffset).orElse(end))
+                : 0;
+        delivery.search(Math.max(earliest, cluster.logStart(target)), end);
+        if (run.dryRun()) {
+            replayed.set(delivery.countMissing(lost));
+            return;
+        }
+        ReplayReceipt.Line line = new ReplayReceipt.Line(
+                salvage.crc32c(),
+                run.toOriginal(),
+                range,
+                stop,
+                lost.count(),
+                cluster.name(),
+                target.topic(),
+                topic.description().topicId().toString(),
+                before.map(ReplayReceipt.Line::targetOffset).orElse(end),
+                false);
+        receipt.append(line);
+        delivery.send(lost, topic, originCluster, replayed);
+        receipt.append(line.completed());
+    }
+
+    /** Returns the target's topic; empty if the partition has to be created. */
+    private Optional<TargetTopic> usable(TargetCluster cluster, TopicPartition target, LostRecords lost) {
+        if (!Names.isTopic(target.topic())) {
+            throw new ReplayException("the name " + target.topic()
+                    + " is longer than 249 characters; use --to-original, or export the salvage");
+        }
+        Optional<TargetTopic> topic = cluster.topic(target.topic());
+        topic.ifPresent(one -> one.requireKeeps(
+                lost.oldestMs(), lost.newestMs(), run.call().clock().millis(), run.toOriginal()));
+        Optional<TargetTopic> existing = topic.filter(one -> target.partition() < one.partitions());
+        if (run.toOriginal()
+                && existing.filter(one -> one.hasId(salvage.topicId())).isEmpty()) {
+            throw new ReplayException(target + " is missing on " + cluster.name()
+                    + ", or its topic was recreated; replay it without --to-original");
+        }
+        return existing;
+    }
+}

@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.report;
+
+import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.TextTable;
+import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.statemachine.view.RecordValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Output of {@code salvage replay}. Immutable.
+ *
+ * @param replayed the records that this run delivered, or would deliver
+ * @param pendingPartitions their truncation is unfinished, so they may have no salvage yet
+ * @param otherSalvages ids of those that do not belong to their topic's last failback
+ */
+public record ReplayReport(
+        String mirror,
+        boolean dryRun,
+        long replayed,
+        List<Row> salvages,
+        List<Transaction> transactions,
+        List<String> remainingHosts,
+        List<String> pendingPartitions,
+        List<String> otherSalvages,
+        List<String> notes)
+        implements Report {
+    /** The result for one salvage. */
+    public enum Status {
+        REPLAYED,
+        WOULD_REPLAY,
+        REPLAYED_ELSEWHERE,
+        ELSEWHERE,
+        FAILED
+    }
+
+    /** The reason why a transaction needs its owner's attention. */
+    public enum Kind {
+        TORN("committed, but the failover aborted its first records on the active cluster; not replayed"),
+        POSSIBLY_TORN(
+                "committed, and its salvaged records count as replayable; the failover may have aborted earlier ones"),
+        UNKNOWN("the salvage has no marker for it; not replayed");
+
+        private final String meaning;
+
+        Kind(String meaning) {
+            this.meaning = meaning;
+        }
+    }
+
+    /**
+     * One salvage. A count is null if it was not measured.
+     *
+     * @param mirrored the records that the mirror had replicated, in either direction
+     */
+    public record Row(
+            String id,
+            String topic,
+            int partition,
+            String host,
+            Status status,
+            @Nullable String cluster,
+            @Nullable String target,
+            long replayed,
+            @Nullable Long alreadyReplayed,
+            @Nullable Long aborted,
+            @Nullable Long mirrored,
+            @Nullable String problem) {
+        /** Returns the row of a salvage whose file is not on this host. */
+        public static Row elsewhere(String id, RecordValue.Salvage salvage, boolean done) {
+            return new Row(
+                    id,
+                    salvage.topic(),
+                    salvage.partition(),
+                    salvage.host(),
+                    done ? Status.REPLAYED_ELSEWHERE : Status.ELSEWHERE,
+                    null,
+                    null,
+                    0,
+                    null,
+                    null,
+                    null,
+                    null);
+        }
+    }
+
+    /**
+     * One partition's part of a transaction. Other producers' records can lie between its offsets.
+     *
+     * @param firstOffset 0 if its start is unknown
+     * @param lastOffset inclusive
+     * @param salvagedRecords its records that were not replicated
+     */
+    public record Transaction(
+            String salvage,
+            String topic,
+            int partition,
+            long producerId,
+            Kind kind,
+            long firstOffset,
+            long lastOffset,
+            long salvagedRecords) {}
+
+    /** Derives the total and the remaining hosts from the rows. */
+    public static ReplayReport of(
+            String mirror,
+            boolean dryRun,
+            List<Row> rows,
+            List<Transaction> transactions,
+            List<String> pending,
+            List<String> others,
+            List<String> notes) {
+        List<String> hosts = rows.stream()
+                .filter(row -> row.status() == Status.ELSEWHERE)
+                .map(Row::host)
+                .distinct()
+                .sorted()
+                .toList();
+        return new ReplayReport(
+                mirror,
+                dryRun,
+                rows.stream().mapToLong(Row::replayed).sum(),
+                rows,
+                transactions,
+                hosts,
+                pending,
+                others,
+                notes);
+    }
+
+    private long failed() {
+        return salvages.stream().filter(row -> row.status() == Status.FAILED).count();
+    }
+
+    @Override
+    public int exitCode() {
+        return failed() == 0 && remainingHosts.isEmpty() && pendingPartitions.isEmpty()
+                ? ExitCode.OK
+                : ExitCode.PARTIAL;
+    }
+
+    /** Returns the first line, which the history keeps too. */
+    public String summary() {
+        return "salvage replay " + mirror + ": "
+                + (salvages.isEmpty()
+                        ? "found no salvage of a failback"
+                        : (dryRun ? "would replay " : "replayed ") + Plural.of(replayed, "record"))
+                + (failed() == 0 ? "" : "; " + Plural.of(failed(), "salvage") + " failed")
+                + (transactions.isEmpty() ? "" : "; " + Plural.of(transactions.size(), "transaction") + " to review")
+                + (remainingHosts.isEmpty()
+                        ? ""
+                        : "; " + Plural.of(remainingHosts.size(), "host remains", "hosts remain"));
+    }
+
+    @Override
+    public String print() {
+        List<String> lines = new ArrayList<>(List.of(summary()));
+        if (!salvages.isEmpty()) {
+            TextTable table =
+                    new TextTable("ID", "STATUS", "TARGET", "RECORDS", "EARLIER", "ABORTED", "MIRRORED", "HOST");
+            salvages.forEach(row -> table.row(
+                    row.id(),
+                    row.status(),
+                    row.target() == null ? "-" : row.target() + " on " + row.cluster(),
+                    row.replayed(),
+                    Objects.toString(row.alreadyReplayed(), "-"),
+                    Objects.toString(row.aborted(), "-"),
+                    Objects.toString(row.mirrored(), "-"),
+                    row.host()));
+            lines.add(table.toString());
+        }
+        if (!transactions.isEmpty()) {
+            TextTable table = new TextTable("TRANSACTION", "PARTITION", "PRODUCER", "FIRST", "LAST", "SALVAGED");
+            transactions.forEach(one -> table.row(
+                    one.kind(),
+                    one.topic() + "-" + one.partition(),
+                    one.producerId(),
+                    one.firstOffset(),
+                    one.lastOffset(),
+                    one.salvagedRecords()));
+            lines.addAll(List.of("", table.toString()));
+            transactions.stream()
+                    .map(Transaction::kind)
+                    .distinct()
+                    .sorted()
+                    .forEach(kind -> lines.add(kind + ": " + kind.meaning));
+        }
+        salvages.stream()
+                .filter(row -> row.problem() != null)
+                .forEach(row -> lines.add("cannot replay " + row.id() + ": " + row.problem()));
+        lines.addAll(notes);
+        if (!otherSalvages.isEmpty()) {
+            lines.add("left out " + Plural.of(otherSalvages.size(), "salvage")
+                    + " of drills or other truncations; to replay one, pass its ID from `mirrorctl salvage list "
+                    + mirror + "`");
+        }
+        if (!pendingPartitions.isEmpty()) {
+            lines.add("not truncated yet: " + Texts.some(pendingPartitions)
+                    + "; repeat the command once `mirrorctl describe " + mirror + "` shows them replicating");
+        }
+        if (!remainingHosts.isEmpty()) {
+            lines.add("Next: run the same command on " + String.join(", ", remainingHosts));
+        }
+        return String.join(System.lineSeparator(), lines);
+    }
+}

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.cli.plan.Patterns;
+import io.kmirrord.statemachine.Position;
+import io.kmirrord.statemachine.SalvageReason;
+import io.kmirrord.statemachine.decision.EpochBlocks;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class SalvageSelectionTest {
+    private static final int BLOCK = EpochBlocks.BLOCK;
+    private static final UUID TOPIC = new UUID(1, 1);
+    private static final Position FAILOVER = new Position("west", 2 * BLOCK, 50, 3 * BLOCK, 150);
+    private static final Position LATER_DRILL = new Position("west", 5 * BLOCK, 90, 6 * BLOCK, 400);
+    private static final Map<String, RecordValue.Salvage> SALVAGES = Map.of(
+            "earlier drill", salvage(100, BLOCK, SalvageReason.PREPARING, 10),
+            "tail", salvage(200, 3 * BLOCK + 10, SalvageReason.PREPARING, 50),
+            "whole", salvage(200, 3 * BLOCK + 11, SalvageReason.FULL_COPY, 0),
+            "rewind", salvage(200, 3 * BLOCK + 12, SalvageReason.REWIND, 55),
+            "later drill", salvage(300, 4 * BLOCK, SalvageReason.PREPARING, 50));
+
+    private static RecordValue.Salvage salvage(long generation, int epoch, SalvageReason reason, long from) {
+        return new RecordValue.Salvage(
+                "orders",
+                TOPIC,
+                0,
+                generation,
+                epoch,
+                reason,
+                "east",
+                from,
+                60,
+                1,
+                1,
+                1,
+                1,
+                1,
+                "host",
+                "/file",
+                generation);
+    }
+
+    private static SalvageSelection selection(Position ofPeer, Long... failbacks) {
+        Map<Long, TopicPatterns> recorded =
+                Stream.of(failbacks).collect(Collectors.toMap(at -> at, at -> Patterns.parse(List.of("orders"))));
+        return new SalvageSelection(
+                "west",
+                new ReplayHistory(recorded, Set.of(), Set.of()),
+                new ClusterRoles(Map.of(), Set.of(), Map.of(TOPIC, Map.of(0, ofPeer))));
+    }
+
+    @Test
+    void withoutAHistoryThePeersStopTellsAFailbackFromDrills() {
+        List<SelectedSalvage> selected = selection(FAILOVER).ofLastFailback(SALVAGES);
+
+        assertThat(selected).map(SelectedSalvage::id).containsExactly("tail", "whole");
+        assertThat(selected.get(1).range()).contains(new LostRange(50, 2 * BLOCK, 3 * BLOCK));
+        assertThat(selected).map(one -> one.isInEarlier(50)).containsExactly(false, true);
+    }
+
+    @Test
+    void afterALaterStopOfThePeerOnlyTheHistoryDoes() {
+        assertThat(selection(LATER_DRILL).ofLastFailback(SALVAGES)).isEmpty();
+        assertThat(selection(LATER_DRILL, 200L).ofLastFailback(SALVAGES))
+                .map(one -> one.range().orElseThrow().from())
+                .containsExactly(50L, 60L);
+        assertThat(selection(LATER_DRILL, 200L, 500L).ofLastFailback(SALVAGES)).isEmpty();
+    }
+
+    @Test
+    void aWholeLogNeverGetsTheLmoOfAnotherStop() {
+        RecordValue.Salvage whole = salvage(200, 3 * BLOCK, SalvageReason.FULL_COPY, 0);
+
+        assertThat(selection(LATER_DRILL, 200L)
+                        .named("id", whole, Optional.empty())
+                        .range())
+                .isEmpty();
+        assertThat(selection(LATER_DRILL).named("id", whole, Optional.of(50L)).range())
+                .contains(LostRange.startingAt(50));
+    }
+}
