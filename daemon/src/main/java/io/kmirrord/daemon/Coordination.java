@@ -171,6 +171,7 @@ final class Coordination implements AutoCloseable {
         topic.listen(rehearser);
         heartbeatWriter = startHeartbeats(config, bridge, parts, addresses);
         settling = settling(
+                writer,
                 groups,
                 shares,
                 mirror -> new ProducerCommits(config.destination().client(), admin, idOfStops(parts.nodeId(), mirror)));
@@ -206,10 +207,12 @@ final class Coordination implements AutoCloseable {
         return started;
     }
 
-    private GroupSettling settling(ClusterGroups groups, ClusterGroups shares, Function<String, GroupCommits> commits) {
+    private GroupSettling settling(
+            StateWriter writer, ClusterGroups groups, ClusterGroups shares, Function<String, GroupCommits> commits) {
         StopSettling groupSettling = new StopSettling(
                 GroupType.CONSUMER,
                 topic,
+                writer,
                 groups,
                 mirror -> fence(admin, stateTopic, mirror),
                 commits,
@@ -218,6 +221,7 @@ final class Coordination implements AutoCloseable {
         StopSettling shareSettling = new StopSettling(
                 GroupType.SHARE,
                 topic,
+                writer,
                 shares,
                 mirror -> CompletableFuture.completedFuture(null),
                 mirror -> new ShareCommits(admin),

@@ -45,41 +45,30 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
             Core core = state.core().withMemory(memory.withReversedStart(start));
             return new Aligner(owner, state.with(core), at, now).logDescribed(event);
         }
+        if (at.base().position() instanceof SourcePosition.Skipped drill) {
+            return backTo(log, drill.lmo());
+        }
         if (at.base().fullCopy()) {
             return decide(log, CutDecision.fullCopy(log, at.base().sourceLogStart(), consent()));
         }
-        return exchange(log, EpochExchange.begin(log, candidate(log)));
+        return exchange(log, EpochExchange.begin(log, bounds().candidate(log)));
+    }
+
+    /** A log that has nothing but a drill's records restarts without consent, because no mirrored record is lost. */
+    private Step backTo(LocalLog log, long lmo) {
+        return log.isEmpty() || log.logStart() >= lmo
+                ? decide(log, new CutDecision.Cut(new PlannedCut(lmo, true, log.lastEpoch(), -1)))
+                : decide(log, CutDecision.decide(log, lmo, lmo, consent()));
     }
 
     /** Returns whether the stop positions alone show that a log has records that are not the source's. */
     boolean expectsTruncation(LocalLog log) {
-        return candidate(log) < log.leo();
+        return bounds().candidate(log) < log.leo();
     }
 
     /** Returns whether the source has mirrored this partition from this cluster. */
     private boolean isReverse() {
         return at.base().position() instanceof SourcePosition.Known;
-    }
-
-    /** Job 3: an offset above which nothing is known to be the source's. */
-    private long candidate(LocalLog log) {
-        Memory memory = state.core().memory();
-        if (at.base().recovery() || memory.touch() == Touch.MIRRORED) {
-            return log.leo();
-        }
-        Position own = memory.lastStop();
-        long atOwnStop = own != null && own.isKnown() && own.sourceClusterId().equals(memory.sourceClusterId())
-                ? common(log, own.lme(), own.lmo())
-                : log.logStart();
-        // The source keeps the position of an earlier failback, which a drill since then has passed.
-        return at.base().position() instanceof SourcePosition.Known known
-                ? Math.max(common(log, known.lme(), known.lmo()), atOwnStop)
-                : atOwnStop;
-    }
-
-    private static long common(LocalLog log, int lme, long lmo) {
-        long bound = lmo < 0 ? Long.MAX_VALUE : lmo;
-        return lme < 0 ? bound : Math.min(log.endOfEpoch(lme), bound);
     }
 
     Step epochAnswered(Event.EpochAnswered event) {
@@ -190,7 +179,8 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         // Decided when it was found that the copy must begin anew, whatever its size: the source has what it needs.
         boolean anew = state.core().memory().beginsAnew();
         return new CutDecision.Consent(
-                desired.overwriteLocal() || anew,
+                // Without the source, an emptied log could not be replicated again.
+                (desired.overwriteLocal() || anew) && !at.base().withoutSource(),
                 desired.confirmCut() || anew,
                 at.base().recovery());
     }
@@ -219,7 +209,7 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         int highest = pending == null ? -1 : pending.highestEpoch();
         int next = pending == null ? 0 : pending.nextEpoch();
         long sourceStart = at.base().sourceLogStart();
-        if (beginsElsewhere(log, sourceStart)) {
+        if (bounds().beginsElsewhere(log, sourceStart)) {
             int local = Math.max(highest, state.core().memory().openEpoch());
             PlannedCut restart = new PlannedCut(sourceStart, true, log.everOpen() ? local : highest, next);
             return beginAnew(log, restart, pending);
@@ -250,27 +240,12 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
                                 + "): stop the topic to keep them");
     }
 
-    /**
-     * Returns whether a log must begin anew where the source does. Below that nothing can be fetched, and what a log knows of
-     * transactions from before a hole is wrong behind it. An empty log above it was written by clients, and retention removed
-     * that: the end of a copy it is not, and the source may hold other records below it. An epoch that is left of theirs may be
-     * above those of the source's records; one that only a follower has left keeps it from fetching, until the log begins anew.
-     */
-    private boolean beginsElsewhere(LocalLog log, long sourceStart) {
-        if (!log.isEmpty() || copied()) {
-            return sourceStart > log.leo() || (sourceStart < log.leo() && isAboveItsAnchor(log));
-        }
-        return sourceStart != log.leo() || log.logStart() > 0 || log.lastEpoch() >= 0;
-    }
-
-    /** Returns whether a log is still empty, and the source has reused offsets below its start. */
-    private boolean isAboveItsAnchor(LocalLog log) {
-        long anchored = state.core().memory().anchor().offset();
-        return log.isEmpty() && log.lastEpoch() < 0 && anchored >= 0 && anchored < log.leo();
+    private CommonBounds bounds() {
+        return new CommonBounds(state.core().memory(), at.base());
     }
 
     private boolean copied() {
-        return at.base().recovery() || state.core().memory().touch() == Touch.MIRRORED;
+        return bounds().copied();
     }
 
     /**
@@ -321,12 +296,18 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         return Step.move(
                 owner.in(core, new Alignment.Measuring(at.base(), log, cut)),
                 reason,
-                new Effect.MeasureCut(core.effectId(), from, core.memory().contactMs(), sparesCommon(log, cut)));
+                new Effect.MeasureCut(
+                        core.effectId(),
+                        from,
+                        core.memory().contactMs(),
+                        sparesCommon(log, cut),
+                        at.base().withoutSource()));
     }
 
     /** Records below the source's log start offset exist nowhere else (I15), and a salvage is one range. */
     private boolean sparesCommon(LocalLog log, PlannedCut cut) {
         return cut.restart()
+                && !at.base().withoutSource()
                 && log.compacted()
                 && cut.offset() <= log.logStart()
                 && state.core().settings().limits().salvage() == CutLimits.SalvageScope.UNREPLICATED;
@@ -439,6 +420,9 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
     }
 
     private Step compareTail(String reason) {
+        if (at.base().withoutSource()) {
+            return owner.aligned(state.core(), at.base());
+        }
         Core core = state.core().next();
         return Step.move(
                 owner.in(core, new Alignment.ComparingTail(at.base())),

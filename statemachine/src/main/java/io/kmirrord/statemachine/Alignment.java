@@ -30,6 +30,10 @@ public sealed interface Alignment {
             boolean recovery,
             boolean fullCopy) {
 
+        boolean withoutSource() {
+            return position instanceof SourcePosition.Skipped;
+        }
+
         /** From here nothing of the log is kept. */
         Base copiedAnew() {
             return new Base(position, sourceLeaderEpoch, sourceLogStart, sourceLogEnd, recovery, true);

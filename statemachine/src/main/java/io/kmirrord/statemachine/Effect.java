@@ -67,8 +67,10 @@ public sealed interface Effect {
      *
      * @param contactMs see {@link Memory#contactMs}; a replica that is older cannot have inherited the compaction of these records
      * @param sparesCommon leave out the records up to the last batch that is equal on the source
+     * @param withoutSource assume that any epoch can follow
      */
-    record MeasureCut(EffectId id, long fromOffset, long contactMs, boolean sparesCommon) implements Effect {}
+    record MeasureCut(EffectId id, long fromOffset, long contactMs, boolean sparesCommon, boolean withoutSource)
+            implements Effect {}
 
     /**
      * Saves the local log from an offset on, manifest last and synced. Answer: {@link Event.Salvaged}.

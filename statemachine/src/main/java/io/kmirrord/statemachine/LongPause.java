@@ -33,6 +33,16 @@ public final class LongPause {
                         + " destination: " + why);
     }
 
+    /** Returns a replicating state with its exact time of contact, which is otherwise recorded only every 15 minutes. A pause or stop then records it. */
+    public static PartitionState caughtUpAt(PartitionState state, long levelMs) {
+        return state instanceof PartitionState.Mirroring mirroring
+                        && mirroring.core().memory().contactMs() > 0
+                        && levelMs > mirroring.core().memory().contactMs()
+                ? mirroring.with(
+                        mirroring.core().withMemory(mirroring.core().memory().withContactMs(levelMs)))
+                : state;
+    }
+
     static Step found(PartitionState.Mirroring state, Failure failure, Now now) {
         Core core = state.core();
         Memory memory = core.memory();

@@ -52,6 +52,12 @@ public sealed interface SourcePosition {
         }
     }
 
+    /**
+     * The source was not read, because a drill ends without it. The log returns to its own last stop, and is compared when the source
+     * responds again, as after any outage.
+     */
+    record Skipped(long lmo) implements SourcePosition {}
+
     /** Anything that is not an answer. Never treated as absent (hazards.md#full-copy-after-a-drill). */
     record Unreadable(String detail) implements SourcePosition {}
 

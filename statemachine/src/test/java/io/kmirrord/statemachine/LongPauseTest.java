@@ -85,7 +85,7 @@ final class LongPauseTest {
                 .fenced()
                 .described(compacted);
         assertThat(walk.last().effects())
-                .containsExactly(new Effect.MeasureCut(walk.id(), 0, Memory.BEGINS_ANEW, true));
+                .containsExactly(new Effect.MeasureCut(walk.id(), 0, Memory.BEGINS_ANEW, true, false));
         walk.result(id -> new Event.CutMeasured(id, 500, 5, 0, "", 55));
         assertThat(walk.last().effects())
                 .containsExactly(new Effect.Salvage(walk.id(), 55, 500, SalvageReason.FULL_COPY));

@@ -81,7 +81,7 @@ final class Walk {
     }
 
     Effect measuring(long from) {
-        return new Effect.MeasureCut(id(), from, led().core().memory().contactMs(), false);
+        return new Effect.MeasureCut(id(), from, led().core().memory().contactMs(), false, false);
     }
 
     EffectId id() {

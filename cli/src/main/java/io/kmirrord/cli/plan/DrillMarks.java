@@ -91,6 +91,12 @@ public final class DrillMarks {
         return "to end the drill, run `mirrorctl end-drill " + target.arguments() + "`";
     }
 
+    /** Returns {@link #converts} for a plan or prompt, when the drill can still be ended. */
+    public static String endFirst(String mirror, List<String> topics) {
+        return converts(topics) + ". To remove the test records, first run `mirrorctl end-drill " + mirror
+                + "`, which needs no source";
+    }
+
     /** Returns the warning of a real failover of topics that are stopped for a drill. */
     public static String converts(List<String> topics) {
         return "this turns the drill of " + Texts.some(topics)

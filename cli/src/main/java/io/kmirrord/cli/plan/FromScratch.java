@@ -74,12 +74,18 @@ public record FromScratch(
         all.forEach(partition -> bytes.putIfAbsent(partition, -1L));
         Map<Integer, Long> needed = new TreeMap<>();
         if (settings.filter(one -> one.limits().salvage() == CutLimits.SalvageScope.UNREPLICATED)
-                .isEmpty()) {
-            leaders.forEach((partition, leader) ->
-                    needed.merge(leader, Math.max(0, bytes.getOrDefault(partition, 0L)), Long::sum));
+                .isPresent()) {
+            // Only the daemons can find how much of these logs the source has.
+            Map<String, Map<String, String>> configs = target.cluster().configs(topics(all));
+            leaders.keySet()
+                    .removeIf(partition -> configs.getOrDefault(partition.topic(), Map.of())
+                            .getOrDefault("cleanup.policy", "compact")
+                            .contains("compact"));
         }
+        leaders.forEach(
+                (partition, leader) -> needed.merge(leader, Math.max(0, bytes.getOrDefault(partition, 0L)), Long::sum));
         List<String> shortages = new ArrayList<>();
-        boolean unchecked = !needed.isEmpty() && bytes.containsValue(-1L);
+        boolean unchecked = leaders.size() < all.size() || bytes.containsValue(-1L);
         for (Map.Entry<Integer, Long> need : needed.entrySet()) {
             RecordValue.Heartbeat daemon = target.daemons().get(need.getKey());
             if (daemon == null || daemon.salvageRoom() < 0) {
@@ -137,7 +143,7 @@ public record FromScratch(
         if (!shortages.isEmpty() || unchecked) {
             details.put(
                     "space for salvages",
-                    shortages.isEmpty() ? "not checked on every host" : Texts.some(shortages) + "; " + remedy());
+                    shortages.isEmpty() ? "not checked for every partition" : Texts.some(shortages) + "; " + remedy());
         }
         return details;
     }

@@ -175,7 +175,9 @@ public record PlanReport(
     public String print(boolean all) {
         if (topics.isEmpty() && !isPromotion() && !assessed.evidence().drilled().isEmpty()) {
             return verb + " " + mirror + " would make the drill permanent, with its test records"
-                    + System.lineSeparator() + LOST + ": " + loss.text() + ".";
+                    + System.lineSeparator() + LOST + ": " + loss.text() + "." + System.lineSeparator()
+                    + "Next: to remove the test records, first run `mirrorctl end-drill " + mirror
+                    + "`, which needs no source.";
         }
         if (topics.isEmpty()) {
             return verb + " " + mirror + " would change nothing: the mirror has no active topics";

@@ -8,19 +8,26 @@ import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.Json;
+import io.kmirrord.cli.io.Sizes;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
+import io.kmirrord.statemachine.view.Rejection;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statemachine.view.TombstoneHistory;
 import io.kmirrord.testkit.mirror.StateValues;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -91,6 +98,70 @@ final class DrillTest {
         assertThat(view.drills("west")).isEmpty();
         assertThat(view.mirror("west").orElseThrow().includes()).isEqualTo(PATTERNS);
         assertThat(view.mirror("west").orElseThrow().started()).isEqualTo(PATTERNS);
+    }
+
+    private void upgradeDaemons(long salvageRoom) {
+        List.copyOf(view.heartbeats().keySet())
+                .forEach(node -> cluster.state.seed(new StateRecord(
+                        new RecordKey.Heartbeat(node),
+                        new RecordValue.Heartbeat(
+                                9,
+                                "host-" + node,
+                                "0.6.0",
+                                true,
+                                FakeCluster.NOW_MS,
+                                "",
+                                null,
+                                List.of(Rehearsal.CAPABILITY),
+                                Map.of(),
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                Rehearsal.NONE,
+                                BridgeCondition.NONE,
+                                salvageRoom))));
+    }
+
+    @Test
+    void aDrillEndsWithoutItsSource() {
+        run(ExitCode.OK, "failover west --drill");
+        assertThat(run(ExitCode.OK, "plan failover west")).contains("`mirrorctl end-drill west`");
+        cluster.state.react(record -> {
+            if (record.key() instanceof RecordKey.Request key && record.value() != null) {
+                Rejection rejection = new Rejection(RefusalCode.SOURCE_UNREACHABLE.name(), Map.of());
+                return List.of(new StateRecord(
+                        new RecordKey.RequestOutcome("west", key.requestId()),
+                        new RecordValue.Outcome(false, "no source", 1, FakeCluster.NOW_MS, rejection.details())));
+            }
+            return record.key() instanceof RecordKey.MirrorTopic key
+                    ? started(key.topic(), key.generation()).stream().skip(1).toList()
+                    : List.of();
+        });
+        assertThat(run(ExitCode.REFUSED, "end-drill west --yes"))
+                .as("older daemons need the source")
+                .contains("SOURCE_UNREACHABLE");
+
+        upgradeDaemons(0);
+        assertThat(run(ExitCode.OK, "end-drill west --yes")).contains("`mirrorctl failover west`");
+        assertRestored();
+    }
+
+    @Test
+    void aReplicationFromScratchNeedsConsentAndSpace() {
+        run(ExitCode.OK, "failover west --drill --topics users");
+        cluster.state.seed(new StateRecord(
+                new RecordKey.TombstoneHistory("west", "users", true), new TombstoneHistory(1, List.of(), 0, null, 1)));
+        cluster.sizes.put(new TopicPartition("users", 0), 5L << 30);
+        upgradeDaemons(1L << 30);
+        grantStarts();
+
+        assertThat(run(ExitCode.REFUSED, "end-drill west --yes"))
+                .contains("users (" + Sizes.text(5L << 30) + ")", "--overwrite-local");
+        assertThat(run(ExitCode.REFUSED, "end-drill west --yes --overwrite-local"))
+                .contains(
+                        "and has " + Sizes.text(1L << 30), "`mirrorctl config west --set salvage.scope=unreplicated`");
+        run(ExitCode.OK, "config west --set salvage.scope=unreplicated");
+        run(ExitCode.OK, "end-drill west --yes --overwrite-local");
     }
 
     @Test

@@ -155,6 +155,11 @@ public final class ControllerCalls {
                         new Obstacle(Obstacle.Kind.UNKNOWN, Problems.text(Problems.unwrap(problem)))));
     }
 
+    /** Places, renews or removes the hold of a drill. A bridge before 0.6.0 rejects it. */
+    public CompletableFuture<Response.Written> holdCompaction(Request.HoldCompaction request) {
+        return calls.send(request, Response.Written.class);
+    }
+
     /** Removes the cleaner limit of a topic; also succeeds if there is none. */
     public CompletableFuture<Response.Written> releaseCleaner(MirrorRef ref, UUID topicId) {
         return calls.send(new Request.ReleaseCleaner(ref, topicId), Response.Written.class);

@@ -18,6 +18,7 @@ import io.kmirrord.daemon.coordinator.requests.SyncNowJob;
 import io.kmirrord.daemon.coordinator.topics.Claims;
 import io.kmirrord.daemon.coordinator.topics.DiscoveryJob;
 import io.kmirrord.daemon.coordinator.topics.StartJob;
+import io.kmirrord.daemon.coordinator.watch.DrillHolds;
 import io.kmirrord.daemon.coordinator.watch.FailbackDeadlines;
 import io.kmirrord.daemon.coordinator.watch.FewerReplicas;
 import io.kmirrord.daemon.coordinator.watch.InSyncCheck;
@@ -156,6 +157,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     }
 
     private void scheduleChecks() {
+        drift.after(FIRST, regular("compaction holds of drills", new DrillHolds(calls)::run));
         topics.after(FIRST, regular("check of tombstone retention", new SourceTombstones(calls)::run));
         drift.after(FIRST, request("check of failback deadlines", new FailbackDeadlines(calls)::run));
         for (PeriodicCheck<?> check : List.of(

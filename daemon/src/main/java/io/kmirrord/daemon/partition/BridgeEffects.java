@@ -146,25 +146,29 @@ final class BridgeEffects {
     }
 
     /**
-     * Returns why compaction prevents a truncation; empty if it does not. Fails if the truncation has to wait. An unreachable replica is
-     * no obstacle yet, because the bridge checks again before it truncates.
+     * Returns why compaction prevents a truncation; empty if it does not. Fails if the truncation has to wait. Only this check finds
+     * rebuilt replicas, so a compacted log also waits for an in-sync replica that is unreachable.
      */
     CompletableFuture<String> compaction(MirrorPartition partition, long offset, long contactMs, CutContent content) {
         Request request =
                 new Request.CheckTruncations(List.of(partition.bridgeId().truncatedTo(offset)));
         return bridge.send(request, Response.Obstacles.class)
-                .thenApply(response -> {
-                    Obstacle found = response.obstacles().get(0).writtenAfter(contactMs);
-                    if (found.kind() == Obstacle.Kind.WAITS) {
-                        throw new CompletionException(new EffectFailure(
-                                FailureCode.REPLICAS_LAG, "the partition cannot be truncated yet: " + found.reason()));
-                    }
-                    return found.kind() == Obstacle.Kind.FROM_SCRATCH ? found.reason() : "";
-                })
+                .thenApply(response -> response.obstacles().get(0).writtenAfter(contactMs))
+                .thenCompose(found -> found.kind() == Obstacle.Kind.UNKNOWN
+                        ? describeLight(partition.bridgeId()).thenApply(log -> reason(found, log.compacted()))
+                        : CompletableFuture.completedFuture(reason(found, found.kind() == Obstacle.Kind.WAITS)))
                 .exceptionallyCompose(problem -> Problems.unwrap(problem) instanceof BridgeException rejected
                                 && Frames.isUnknown(request, rejected)
                         ? describeLight(partition.bridgeId()).thenApply(log -> assumedCompaction(log, offset, content))
                         : CompletableFuture.failedFuture(problem));
+    }
+
+    private static String reason(Obstacle found, boolean waits) {
+        if (waits) {
+            throw new CompletionException(new EffectFailure(
+                    FailureCode.REPLICAS_LAG, "the partition cannot be truncated yet: " + found.reason()));
+        }
+        return found.kind() == Obstacle.Kind.FROM_SCRATCH ? found.reason() : "";
     }
 
     /** A bridge before 0.5.0 knows only the leader's cleaner. */

@@ -30,6 +30,7 @@ final class Effects {
     private final StateEffects states;
     private final Salvage salvage;
     private final GroupSettling settling;
+    private final DrillEffects drills;
 
     Effects(
             BridgeEffects local,
@@ -38,7 +39,8 @@ final class Effects {
             ControllerEffects controller,
             StateEffects states,
             Salvage salvage,
-            GroupSettling settling) {
+            GroupSettling settling,
+            DrillEffects drills) {
         this.local = local;
         this.truncations = new TruncationPacer(local);
         this.marks = marks;
@@ -47,6 +49,7 @@ final class Effects {
         this.states = states;
         this.salvage = salvage;
         this.settling = settling;
+        this.drills = drills;
     }
 
     /**
@@ -131,7 +134,7 @@ final class Effects {
 
     private CompletableFuture<Event> answered(MirrorPartition partition, Effect effect, Cancellation cancellation) {
         if (effect instanceof Effect.ReadSourcePosition it) {
-            return source.position(partition, it);
+            return drills.position(partition, it.id(), () -> source.position(partition, it));
         }
         if (effect instanceof Effect.AskSourceEpoch it) {
             return source.epochEnd(partition, it);
@@ -174,7 +177,9 @@ final class Effects {
         return salvage.measure(partition, Math.max(effect.fromOffset(), sparedBelow), cancellation)
                 .thenCompose(content -> local.compaction(partition, effect.fromOffset(), effect.contactMs(), content)
                         .thenCombine(
-                                source.nextEpoch(partition, effect.fromOffset()),
+                                effect.withoutSource()
+                                        ? CompletableFuture.completedFuture(0)
+                                        : source.nextEpoch(partition, effect.fromOffset()),
                                 (compaction, epoch) -> new Event.CutMeasured(
                                         effect.id(),
                                         content.bytes(),
@@ -195,13 +200,15 @@ final class Effects {
             return local.restartAt(partition, it, cancellation);
         }
         if (effect instanceof Effect.AwaitBarrier it) {
-            return local.awaitBarrier(partition, it, cancellation);
+            return local.awaitBarrier(partition, it, cancellation)
+                    .thenCompose(reached -> drills.truncated(partition, it.id()).thenApply(done -> reached));
         }
         if (effect instanceof Effect.AwaitHighWatermark it) {
             return local.awaitHighWatermark(partition, it);
         }
         if (effect instanceof Effect.AbortOpen it) {
-            return unlessOpen(local.abortOpen(partition, it));
+            return drills.beforeMarkers(partition, it)
+                    .thenCompose(markers -> unlessOpen(local.abortOpen(partition, markers)));
         }
         if (effect instanceof Effect.PutMark it) {
             return unlessOpen(marks.put(partition, it));

@@ -83,7 +83,8 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
                 new ControllerEffects(parts.controller(), local, new FencesInForce(parts.bridge())),
                 new StateEffects(parts.topic(), parts.writer()),
                 new Salvage(parts.salvages(), parts.salvaged(), local, salvaging, rewinding),
-                parts.settling());
+                parts.settling(),
+                new DrillEffects(parts.topic(), local, parts.controller(), parts.settling()));
         queues.forEach(queue -> shards.add(new EngineShard(queue, parts, effects, compacted, limited)));
         lookup = new LeadershipLookup(parts, compacted);
         parts.node()

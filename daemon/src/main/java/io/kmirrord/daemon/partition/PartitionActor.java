@@ -16,6 +16,7 @@ import io.kmirrord.statemachine.Core;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Event;
+import io.kmirrord.statemachine.LongPause;
 import io.kmirrord.statemachine.Machine;
 import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.Now;
@@ -155,6 +156,7 @@ final class PartitionActor {
 
     private void apply(Event event) {
         boolean leadership = event instanceof Event.LeadershipGained || event instanceof Event.LeadershipLost;
+        state = event instanceof Event.DesiredStateChanged ? LongPause.caughtUpAt(state, age.levelMs()) : state;
         Step step = Machine.step(state, event, new Now(nowMs.getAsLong(), random.nextDouble()));
         log(event, step);
         state = step.next();

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * The time until which the source keeps all tombstones that a partition has not replicated (hazards.md#missed-tombstones). Immutable.
  *
  * @param lowestMs the {@code delete.retention.ms} that decides it
+ * @param overdue whether only a pause of compaction keeps the tombstones, so that they can disappear at any moment
  */
-record TombstoneDeadline(long atMs, long lowestMs) {
+record TombstoneDeadline(long atMs, long lowestMs, boolean overdue) {
     /** The coordinator sees a raise that preceded a replication from scratch within this time after its start. */
     private static final long OBSERVED_MS = 10_000;
 
@@ -23,7 +24,7 @@ record TombstoneDeadline(long atMs, long lowestMs) {
      *
      * @param offset the first that it has not replicated
      * @param contactMs when it last had all records of the source; negative: it was empty at that time, and has not caught up since
-     * @param recorded whether that time comes from the state topic, and can therefore be that of the source's own stop
+     * @param recorded whether that time can be that of the source's own stop
      */
     record Lag(long offset, long contactMs, boolean recorded) {}
 
@@ -58,7 +59,10 @@ record TombstoneDeadline(long atMs, long lowestMs) {
         TopicConfigs configs = current == null ? null : current.configs();
         history = history.observed(key -> configs == null ? null : configs.effective(key), nowMs);
         long allowance = lag.contactMs() < 0 ? OBSERVED_MS : 0;
+        long lowestMs = history.lowestMs(since + allowance);
         return new TombstoneDeadline(
-                history.deadlineMs(since + allowance) - allowance, history.lowestMs(since + allowance));
+                history.deadlineMs(since + allowance) - allowance,
+                lowestMs,
+                history.pausedMs() > 0 && nowMs > since + lowestMs);
     }
 }

@@ -16,6 +16,9 @@ final class TombstoneGuard {
     /** The source's operator can lower the retention, or resume compaction, during a long catch-up. */
     private static final long REFRESH_MS = 15_000;
 
+    /** A generation is the time of its start, by the clock of the host that ran the command. */
+    private static final long CLOCKS_MS = 86_400_000;
+
     private final EventQueue queue;
     private final Function<TombstoneDeadline.Lag, CompletableFuture<TombstoneDeadline>> reader;
     private final LongSupplier nowMs;
@@ -24,6 +27,7 @@ final class TombstoneGuard {
 
     private long readMs;
     private long offset;
+    private boolean overdue;
 
     TombstoneGuard(
             EventQueue queue,
@@ -49,8 +53,18 @@ final class TombstoneGuard {
             // After a failure, the next compacted batch waits for a read, which reports the problem.
             queue.then(
                     reader.apply(lag),
-                    (read, problem) -> deadlineMs = read == null || deadlineMs == 0 ? 0 : read.atMs());
+                    (read, problem) ->
+                            deadlineMs = read == null || read.overdue() || deadlineMs == 0 ? 0 : read.atMs());
         }
+        boolean passed = hasPassed(core, lag, now);
+        if (overdue) {
+            // The read covers only the response that was fetched before it.
+            reset();
+        }
+        return passed;
+    }
+
+    private boolean hasPassed(Core core, TombstoneDeadline.Lag lag, long now) {
         // The allowance for a short lag does not apply after a stop, so that the partition agrees with the command's
         // plan.
         long contactMs = lag.recorded() && lag.contactMs() > 0
@@ -67,7 +81,8 @@ final class TombstoneGuard {
                         read -> {
                             deadlineMs = read.atMs();
                             readMs = nowMs.getAsLong();
-                            return mayBeGone(core, levelMs)
+                            overdue = read.overdue();
+                            return hasPassed(core, lag(core, levelMs), readMs)
                                     ? Optional.of(
                                             LongPause.failure(core.memory(), missingFrom, read.lowestMs(), readMs))
                                     : Optional.empty();
@@ -77,6 +92,9 @@ final class TombstoneGuard {
 
     private TombstoneDeadline.Lag lag(Core core, long levelMs) {
         long recorded = core.memory().contactMs();
-        return new TombstoneDeadline.Lag(offset, levelMs > Math.abs(recorded) ? levelMs : recorded, levelMs < 0);
+        return new TombstoneDeadline.Lag(
+                offset,
+                levelMs > Math.abs(recorded) ? levelMs : recorded,
+                levelMs < 0 && recorded < core.generation() + CLOCKS_MS);
     }
 }

@@ -26,16 +26,51 @@ final class TruncationCheckTest {
 
     private String compaction(long offset) {
         return new BridgeEffects(bridge)
-                .compaction(PARTITION, offset, 0, new CutContent())
+                .compaction(PARTITION, offset, 2_000, new CutContent())
                 .join();
+    }
+
+    private void unreachableReplica(boolean compacted) {
+        Response.PartitionDescription log = new Response.PartitionDescription(
+                PARTITION.bridgeId(),
+                "table",
+                true,
+                1,
+                1,
+                0,
+                9,
+                9,
+                9,
+                List.of(),
+                List.of(),
+                -1,
+                0,
+                1 << 20,
+                compacted,
+                false,
+                false,
+                List.of());
+        bridge.rule(request -> request instanceof Request.CheckTruncations
+                ? new Response.Obstacles(List.of(new Obstacle(Obstacle.Kind.UNKNOWN, "broker 2 is offline")))
+                : new Response.Description(1, Map.of(), List.of(log)));
+    }
+
+    @Test
+    void onlyACompactedLogWaitsForAnUnreachableReplica() {
+        unreachableReplica(false);
+        assertThat(compaction(5)).isEmpty();
+        unreachableReplica(true);
+        assertThatThrownBy(() -> compaction(5)).hasMessageContainingAll("REPLICAS_LAG", "broker 2 is offline");
     }
 
     @Test
     void onlyEvidenceOfCompactionRequiresAReplicationFromScratch() {
         bridge.obstacle(new Obstacle(Obstacle.Kind.FROM_SCRATCH, "broker 2 has compacted it"));
         assertThat(compaction(5)).isEqualTo("broker 2 has compacted it");
-        bridge.obstacle(new Obstacle(Obstacle.Kind.UNKNOWN, "broker 2 is offline"));
+        bridge.obstacle(Obstacle.parse(new Obstacle(Obstacle.Kind.NONE, "", 1_000).toText()));
         assertThat(compaction(5)).isEmpty();
+        bridge.obstacle(Obstacle.parse(new Obstacle(Obstacle.Kind.NONE, "", 3_000).toText()));
+        assertThat(compaction(5)).startsWith("a replica was rebuilt");
         bridge.obstacle(new Obstacle(Obstacle.Kind.WAITS, "it is moving"));
         assertThatThrownBy(() -> compaction(5)).hasMessageContainingAll("REPLICAS_LAG", "it is moving");
     }

@@ -146,7 +146,7 @@ final class NextDayIT {
         await(() -> assertThat(System.currentTimeMillis()).isGreaterThan(expiredMs));
 
         Matcher options = Pattern.compile("run failback with (.*) for the same topics")
-                .matcher(sites.run(ExitCode.OK, "east plan failback west"));
+                .matcher(sites.run(ExitCode.OK, "east plan failback west").replaceAll("\\s+", " "));
         assertThat(options.find()).isTrue();
         assertThat(options.group(1)).doesNotContain("--overwrite-local", "--accept");
         sites.run(ExitCode.OK, "east failback west --yes " + options.group(1));

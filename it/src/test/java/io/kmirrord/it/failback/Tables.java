@@ -34,7 +34,8 @@ final class Tables {
     static void read(
             Site site, TopicPartition log, java.util.function.Consumer<ConsumerRecord<String, String>> reader) {
         Map<String, Object> configs = new HashMap<>(site.cluster().client());
-        configs.putAll(Map.of("max.poll.records", 50_000, "auto.offset.reset", "earliest"));
+        configs.putAll(Map.of(
+                "max.poll.records", 50_000, "auto.offset.reset", "earliest", "isolation.level", "read_committed"));
         try (KafkaConsumer<String, String> consumer =
                 new KafkaConsumer<>(configs, new StringDeserializer(), new StringDeserializer())) {
             consumer.assign(List.of(log));

@@ -180,7 +180,7 @@ class IncompleteCopyIT {
 
         fixture.mirrors().request(STRICT, List.of("pause"), Desired.MIRRORING);
         assertThat(fixture.mirrors().awaitFailed(STRICT, "pause", 1, FailureCode.LONG_PAUSE, SOON))
-                .contains("delete.retention.ms is 1000 on the source");
+                .contains("delete.retention.ms was as low as 1000 on the source");
         mirrorctl("start", STRICT, "--topics", "pause", "--overwrite-local", "--timeout", "90s");
         awaitTable("pause");
     }

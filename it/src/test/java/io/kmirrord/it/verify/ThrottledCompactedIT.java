@@ -154,7 +154,7 @@ final class ThrottledCompactedIT {
         Quotas.limitConsumers(fixture.sourceOffsets().admin(), null);
 
         assertThat(fixture.mirrors().awaitFailed(fixture.mirror(), keys.topic(), 1, FailureCode.LONG_PAUSE, SOON))
-                .contains("delete.retention.ms is 1000 on the source");
+                .contains("delete.retention.ms was as low as 1000 on the source");
     }
 
     private static JsonNode lag(TopicPartition partition) {

@@ -21,6 +21,7 @@ import io.kmirrord.statemachine.view.ConfigOrigins;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.CutOwed;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.DrillEnd;
 import io.kmirrord.statemachine.view.ReadinessSummary;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Rehearsal;
@@ -75,6 +76,8 @@ final class AddedComponents {
             new Added(Memory.class, "continuity", Continuity.NONE),
             new Added(Memory.class, "mayStartOver", false),
             new Added(Position.class, "lastBatch", ""),
+            // Not stored if null.
+            new Added(DrillEnd.class, "rewind", null),
             new Added(Cuts.class, "stoppedEnd", 0),
             new Added(VerifyPass.class, "sourceOnly", 0),
             new Added(VerifyPass.class, "keysTo", 0),

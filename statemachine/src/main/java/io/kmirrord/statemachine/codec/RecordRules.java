@@ -108,6 +108,7 @@ record RecordRules(long writtenMs) {
     private static final Set<String> NULLABLE = Set.of(
             "ConfigOrigins.reversal",
             "Continuity.proof",
+            "DrillEnd.rewind",
             "Heartbeat.allowedAddresses",
             "Mirror.sourceClusterId",
             "MirrorTopic.rewind",

@@ -109,6 +109,12 @@ public sealed interface RecordKey {
     /** A topic was failed over as a drill; written by that command before the stop, and removed when the drill ends. */
     record Drill(String mirror, String topic) implements OfTopic {}
 
+    /** Written by {@code end-drill} before it starts the topic. */
+    record DrillEnd(String mirror, String topic) implements OfTopic {}
+
+    /** Of consumer groups or of share groups; written by the daemon of the partition's leader. */
+    record DrillOffsets(String mirror, String topic, int partition, boolean share) implements OfTopic {}
+
     /** The tombstone retention of a topic on the source, or on this cluster after a stop. Written by the coordinator. */
     record TombstoneHistory(String mirror, String topic, boolean onSource) implements OfTopic {}
 

@@ -27,6 +27,8 @@ final class RecordTypes {
             entry(RecordKey.Verification.class, RecordValue.Verification.class),
             entry(RecordKey.Drill.class, RecordValue.Drill.class),
             entry(RecordKey.TombstoneHistory.class, TombstoneHistory.class),
+            entry(RecordKey.DrillEnd.class, DrillEnd.class),
+            entry(RecordKey.DrillOffsets.class, DrillOffsets.class),
             entry(RecordKey.RpoLimit.class, RpoLimit.class),
             entry(RecordKey.RpoPolicy.class, RpoPolicy.class),
             entry(RecordKey.RpoProof.class, RpoProof.class),

@@ -280,6 +280,13 @@ public final class StateView {
         return found;
     }
 
+    /** Returns whether one topic is stopped for a drill, without a scan of the view. */
+    public boolean isDrilled(DesiredTopic topic) {
+        return topic.state() == Desired.STOPPED
+                && others.get(new RecordKey.Drill(topic.mirror(), topic.topic())) instanceof RecordValue.Drill drill
+                && drill.generation() == topic.generation();
+    }
+
     /** Returns the topics of a mirror that are stopped for a drill, in order. */
     public Set<String> drilled(String mirror) {
         Map<String, RecordValue.Drill> running = drills(mirror);

@@ -29,6 +29,8 @@ import io.kmirrord.statemachine.view.ConfigDrift;
 import io.kmirrord.statemachine.view.ConfigOrigins;
 import io.kmirrord.statemachine.view.CutOwed;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.DrillEnd;
+import io.kmirrord.statemachine.view.DrillOffsets;
 import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -292,6 +294,10 @@ final class StateCodecTest {
                         new RecordValue.Verification("orders", null, null, 0, 2_800)),
                 new StateRecord(
                         new RecordKey.Drill("west", "orders"), new RecordValue.Drill(17, List.of("orders.*"), 4_000)),
+                new StateRecord(new RecordKey.DrillEnd("west", "orders"), new DrillEnd(18, 1 << 20, true, null, 4_000)),
+                new StateRecord(
+                        new RecordKey.DrillOffsets("west", "orders", 3, false),
+                        new DrillOffsets(1 << 20, List.of(new DrillOffsets.Saved("billing", 4, 2, "")), true, 4_000)),
                 new StateRecord(
                         new RecordKey.TombstoneHistory("west", "orders", false),
                         new TombstoneHistory(

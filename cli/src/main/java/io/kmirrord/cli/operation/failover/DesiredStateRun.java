@@ -147,7 +147,7 @@ public record DesiredStateRun(
         List<String> warnings = new ArrayList<>(destination.read(view -> PlainFailover.warnings(view, call.mirror())));
         destination.read(view -> RpoEffects.closing(view, call.mirror(), names)).ifPresent(warnings::add);
         if (!drilled.isEmpty()) {
-            warnings.add(DrillMarks.converts(drilled));
+            warnings.add(DrillMarks.endFirst(call.mirror(), drilled));
         }
         if (!abandoned.isEmpty()) {
             warnings.add(ConsistentPlan.abandons(abandoned));

@@ -8,6 +8,7 @@ import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.LiveSource;
 import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.plan.DesiredStateVerb;
+import io.kmirrord.cli.plan.DrillMarks;
 import io.kmirrord.cli.plan.FirstReplication;
 import io.kmirrord.cli.plan.OffsetGapPlan;
 import io.kmirrord.cli.plan.PlainFailover;
@@ -53,6 +54,12 @@ public record MovePreview(Invocation call, DesiredStateVerb verb) {
 
     private List<String> warnings(Destination destination, MirrorReport seen, TopicPatterns patterns) {
         List<String> warnings = new ArrayList<>();
+        List<String> drilled = seen.evidence().drilled().stream()
+                .filter(Snapshot.wanted(patterns))
+                .toList();
+        if (!drilled.isEmpty()) {
+            warnings.add(DrillMarks.endFirst(call.mirror(), drilled));
+        }
         FirstReplication.unfinished(seen.evidence()).ifPresent(warnings::add);
         if (!PlainFailover.ignoresProtection(seen.config())) {
             warnings.add(PlainFailover.EXACTLY_ONCE);

@@ -2,10 +2,16 @@
 package io.kmirrord.cli.operation.start;
 
 import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.Change;
 import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.Snapshot;
+import io.kmirrord.cli.plan.DefinitionLimits;
+import io.kmirrord.cli.plan.DrillRestart;
 import io.kmirrord.cli.plan.EndDrillPlan;
 import io.kmirrord.cli.plan.FromScratch;
 import io.kmirrord.cli.plan.Patterns;
@@ -14,13 +20,22 @@ import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.StartRequestPlan;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.statemachine.RefusalCode;
+import io.kmirrord.statemachine.assessment.PartitionEvidence;
+import io.kmirrord.statemachine.assessment.SourceEnd;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.PreviewOutcome;
+import io.kmirrord.statemachine.view.Rehearsal;
+import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Removes the test records of a drill and resumes mirroring. For one thread; blocks. */
@@ -31,23 +46,74 @@ public record EndDrillRun(
     /** The operator confirmed the truncation of all test records by declaring the drill. */
     private static final long ALL_RECORDS = 1L << 60;
 
+    /** The daemons read the source's end offsets during a drill, and report them every 10 s. */
+    private static final long SILENCE_MS = 30_000;
+
     /** Ends the drill, or previews that in a dry run. Fails as {@link EndDrillPlan#of} and a start do. */
     public ChangeReport carryOut(Destination destination, Consent consent) {
         EndDrillPlan plan = destination.readToEnd(view -> EndDrillPlan.of(view, call.mirror(), patterns));
-        String next = "run `mirrorctl describe " + call.mirror()
-                + "` until the mirror is healthy again, then `mirrorctl sync " + call.mirror()
-                + "` to reset the groups";
+        DrillRestart restart =
+                new DrillRestart(destination.read(view -> MirrorSnapshot.of(view, call.mirror())), plan.stopped());
+        Set<String> unrestored = new HashSet<>(destination.read(restart::unsaved));
+        ChangeReport report = end(destination, consent, plan, restart);
+        if (!mode.dryRun()) {
+            unrestored.addAll(destination.readToEnd(restart::unrestored));
+        }
+        return unrestored.isEmpty()
+                ? report
+                : report.with(
+                        List.of("warning: groups may keep their offsets from the drill in " + Texts.some(unrestored)
+                                + "; run `mirrorctl sync " + call.mirror() + "` or, without the source, reset them"),
+                        Map.of());
+    }
+
+    private ChangeReport end(Destination destination, Consent consent, EndDrillPlan plan, DrillRestart restart) {
+        boolean supported = !plan.stopped().isEmpty()
+                && destination
+                        .read(view -> DefinitionLimits.daemonsWithout(
+                                view, Rehearsal.CAPABILITY, call.clock().millis()))
+                        .isEmpty();
+        if (supported && isSourceSilent(destination, restart)) {
+            return withoutSource(destination, consent, plan, restart);
+        }
+        try {
+            return withSource(destination, consent, plan, restart)
+                    .withNext("run `mirrorctl describe " + call.mirror() + "` until the mirror is healthy again");
+        } catch (CliException e) {
+            if (!supported || !RefusalCode.SOURCE_UNREACHABLE.name().equals(e.reason())) {
+                throw e;
+            }
+            return withoutSource(destination, consent, plan, restart);
+        }
+    }
+
+    private boolean isSourceSilent(Destination destination, DrillRestart restart) {
+        Set<String> topics = Set.copyOf(restart.topics());
+        OptionalLong lastMs = Snapshot.atHand(
+                        destination, restart.facts(), topics::contains, call.heartbeatsAtHand(destination))
+                .evidence(topics::contains)
+                .partitions()
+                .stream()
+                .map(PartitionEvidence::source)
+                .filter(end -> end.offset() >= 0)
+                .mapToLong(SourceEnd::asOfMs)
+                .max();
+        return lastMs.isPresent() && call.daemonsNowMs(destination) - lastMs.getAsLong() > SILENCE_MS;
+    }
+
+    private ChangeReport withSource(Destination destination, Consent consent, EndDrillPlan plan, DrillRestart restart) {
         StartRun run = newRun(destination);
         FromScratch fromScratch = plan.stopped().isEmpty() ? FromScratch.NONE : run.fromScratch(start(run, plan));
         if (mode.dryRun()) {
-            ChangeReport preview = preview(destination, plan, fromScratch).withNext(next);
+            ChangeReport preview = preview(destination, plan, fromScratch);
             return fromScratch.emptiesLogs() && !overwriteLocal
                     ? preview.withRemedy("run end-drill with --overwrite-local for the same topics")
                     : preview;
         }
-        fromScratch.require(VERB, call.mirror(), overwriteLocal);
-        if (consent.isOpen() && !plan.stopped().isEmpty()) {
+        if ((consent.isOpen() && !plan.stopped().isEmpty()) || fromScratch.emptiesLogs()) {
+            // The preview comes first, because nothing is replicated from scratch if the source is lost.
             ChangeReport preview = preview(destination, plan, fromScratch);
+            fromScratch.require(VERB, call.mirror(), overwriteLocal);
             consent.require(
                     call,
                     VERB,
@@ -55,7 +121,44 @@ public record EndDrillRun(
                             .map(Texts::withShortLists)
                             .toList());
         }
-        return end(destination, plan).withNext(next);
+        return request(destination, plan, restart);
+    }
+
+    private ChangeReport withoutSource(
+            Destination destination, Consent consent, EndDrillPlan plan, DrillRestart restart) {
+        StartRun run = newRun(destination);
+        StartRequestPlan start = start(run, plan);
+        Function<StateView, Plan> decide =
+                view -> restart.withoutSource(view, start, run.carried().stamp());
+        String next = "if the source is lost, run `mirrorctl failover " + call.mirror() + "`";
+        Set<String> live = confirmConsumers
+                ? Set.of()
+                : destination.lookup().liveGroups(Set.copyOf(plan.stopped())).orElse(Set.of());
+        if (!live.isEmpty()) {
+            throw CliError.REFUSED_BY_DAEMON
+                    .withRemedy(
+                            "stop those consumers or pass --confirm-consumers",
+                            VERB,
+                            call.mirror(),
+                            "groups with active members could skip or reread records: " + Texts.some(live),
+                            "")
+                    .withReason(RefusalCode.ACTIVE_CONSUMERS.name());
+        }
+        if (mode.dryRun()) {
+            return run.carried().run(destination, decide).withNext("run end-drill without --dry-run. Then, " + next);
+        }
+        consent.require(call, VERB, destination.readToEnd(decide).steps());
+        Plan written = destination.readToEnd(decide);
+        run.carried().write(destination, written);
+        finish(run, plan);
+        Plan all = new Plan(
+                written.steps(),
+                written.records(),
+                Stream.concat(plan.started().stream(), written.goals().stream()).toList(),
+                written.notes());
+        return run.carried()
+                .await(destination, all, run.carried().waiter(destination), Map.of(), List.of())
+                .withNext(next);
     }
 
     private StartRun newRun(Destination destination) {
@@ -91,17 +194,22 @@ public record EndDrillRun(
                 .with(List.of(), fromScratch.details());
     }
 
-    private ChangeReport end(Destination destination, EndDrillPlan plan) {
+    private void finish(StartRun run, EndDrillPlan plan) {
+        run.restore(plan.restore());
+        Stamp stamp = call.stamp();
+        new Change(call, mode, VERB, call.mirror(), stamp).settle(run.destination(), view -> plan.finish(stamp));
+    }
+
+    private ChangeReport request(Destination destination, EndDrillPlan plan, DrillRestart restart) {
         StartRun run = newRun(destination);
-        Runnable finish = () -> {
-            run.restore(plan.restore());
-            Stamp stamp = call.stamp();
-            new Change(call, mode, VERB, call.mirror(), stamp).settle(destination, view -> plan.finish(stamp));
-        };
         if (!plan.stopped().isEmpty()) {
-            return run.start(start(run, plan), plan.started(), finish);
+            StartRequestPlan start = start(run, plan);
+            Stamp stamp = run.carried().stamp();
+            destination.write(restart.declared(
+                    destination.readToEnd(view -> start.decide(view, stamp)).generation(), false, stamp.nowMs()));
+            return run.start(start, plan.started(), () -> finish(run, plan));
         }
-        finish.run();
+        finish(run, plan);
         Plan started = new Plan(List.of(), List.of(), plan.started(), List.of());
         return run.carried().await(destination, started, run.carried().waiter(destination), Map.of(), List.of());
     }

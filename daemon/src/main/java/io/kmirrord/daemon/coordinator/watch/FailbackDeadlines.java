@@ -71,6 +71,8 @@ public final class FailbackDeadlines {
         long warningMs;
         /** Set once the source has been queried, and did not replicate the topic. */
         volatile boolean awaitsFailback;
+
+        volatile boolean failedBack;
     }
 
     private record Stop(StateView.DesiredTopic desired, Map<Integer, Recorded> partitions, TombstoneHistory history) {
@@ -199,7 +201,7 @@ public final class FailbackDeadlines {
         long since = Math.max(watch.uncleanedMs, history.reachedMs(stop.contactMs()));
         long deadline = history.deadlineMs(since);
         boolean near = now - since > deadline - now || history.lowestMs(since) < history.retentionMs();
-        if (deadline == TombstoneHistory.NEVER || now > deadline || !near) {
+        if (watch.failedBack || deadline == TombstoneHistory.NEVER || now > deadline || !near) {
             return;
         }
         watch.warningMs = deadline;
@@ -221,7 +223,8 @@ public final class FailbackDeadlines {
                                 stop.desired().topic(),
                                 failedBack,
                                 problem);
-                        watch.awaitsFailback = problem != null || !failedBack;
+                        watch.failedBack = problem == null && failedBack;
+                        watch.awaitsFailback = !watch.failedBack;
                     });
         }
     }

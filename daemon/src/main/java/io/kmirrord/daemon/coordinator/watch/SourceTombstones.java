@@ -66,9 +66,9 @@ public final class SourceTombstones {
     }
 
     private Set<StateView.DesiredTopic> running(StateView view) {
-        Set<String> drilled = view.drilled(calls.mirror());
+
         return view.topics(calls.mirror()).values().stream()
-                .filter(topic -> topic.state() != Desired.STOPPED || drilled.contains(topic.topic()))
+                .filter(topic -> topic.state() != Desired.STOPPED || view.isDrilled(topic))
                 .collect(Collectors.toSet());
     }
 

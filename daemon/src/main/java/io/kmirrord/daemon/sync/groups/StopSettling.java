@@ -4,8 +4,11 @@ package io.kmirrord.daemon.sync.groups;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.StateTopic;
+import io.kmirrord.statetopic.StateWriter;
 import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
@@ -43,6 +46,7 @@ public final class StopSettling {
 
     private final GroupType type;
     private final StateTopic topic;
+    private final StateWriter writer;
     private final ClusterGroups groups;
     private final Function<String, CompletableFuture<Void>> fence;
     private final Function<String, GroupCommits> commits;
@@ -69,6 +73,7 @@ public final class StopSettling {
     public StopSettling(
             GroupType type,
             StateTopic topic,
+            StateWriter writer,
             ClusterGroups groups,
             Function<String, CompletableFuture<Void>> fence,
             Function<String, GroupCommits> commits,
@@ -76,6 +81,7 @@ public final class StopSettling {
             Executor gathering) {
         this.type = type;
         this.topic = topic;
+        this.writer = writer;
         this.groups = groups;
         this.fence = fence;
         this.commits = commits;
@@ -83,7 +89,7 @@ public final class StopSettling {
         this.gathering = gathering;
     }
 
-    /** Settles a partition whose state STOPPING is recorded. Idempotent; never fails, and does not block. */
+    /** Settles a partition whose state STOPPING is recorded, or PREPARING at the end of a drill. Idempotent; never fails, and does not block. */
     public synchronized CompletableFuture<Void> settle(String mirror, TopicPartition partition) {
         Pass pass = next.computeIfAbsent(mirror, name -> new Pass(new HashSet<>(), new CompletableFuture<>()));
         pass.partitions.add(partition);
@@ -175,19 +181,78 @@ public final class StopSettling {
                 return;
             }
             GroupList local = await(groups.list(scope.get()));
+            if (await(topic.read(view -> DrillRound.concerns(view, mirror, partitions)))) {
+                DrillRound drill = await(topic.readToEnd(view -> DrillRound.read(view, mirror, type, partitions)));
+                save(drill, StopRound.wanted(scope.get(), local), local);
+                restore(drill, local);
+                if (drill.starting().equals(partitions)) {
+                    return;
+                }
+            }
             Found found = check(StopRound.wanted(scope.get(), local), local);
             StopRound.Commits decided = found.commits();
             if (!decided.equals(StopRound.Commits.NONE)) {
-                Duration needed = patience.plus(
-                        PER_GROUP.multipliedBy(Math.min(decided.clamped().size(), MOST_GROUPS_WAITED_FOR)));
-                allowed = needed.compareTo(allowed) > 0 ? needed : allowed;
-                holder = holder == null ? commits.apply(mirror) : holder;
-                await(holder.begin());
-                commit(holder, decided.clamped(), local);
-                commit(holder, decided.advanced(), local);
+                GroupCommits held = begin(decided.clamped().size());
+                commit(held, decided.clamped(), local);
+                commit(held, decided.advanced(), local);
             }
             if (!found.unseen().isEmpty()) {
                 throw new NoAnswerException("some offsets could not be read: " + String.join("; ", found.unseen()));
+            }
+        }
+
+        private GroupCommits begin(int urgentGroups) {
+            Duration needed = patience.plus(PER_GROUP.multipliedBy(Math.min(urgentGroups, MOST_GROUPS_WAITED_FOR)));
+            allowed = needed.compareTo(allowed) > 0 ? needed : allowed;
+            GroupCommits held = holder == null ? commits.apply(mirror) : holder;
+            holder = held;
+            await(held.begin());
+            return held;
+        }
+
+        private void save(DrillRound drill, Set<String> wanted, GroupList local) {
+            if (!drill.opening().isEmpty()) {
+                GroupOffsets present = await(groups.offsets(wanted));
+                write(drill.saved(
+                        present,
+                        local.problems().isEmpty() && present.unreadNow().isEmpty(),
+                        System.currentTimeMillis()));
+            }
+        }
+
+        private void restore(DrillRound drill, GroupList local) {
+            if (drill.ending().isEmpty()) {
+                return;
+            }
+            GroupOffsets present = await(groups.offsets(drill.savedGroups()));
+            Set<String> skipped = new HashSet<>(present.failed().keySet());
+            drill.savedGroups().stream()
+                    .filter(group -> local.groups().getOrDefault(group, GroupList.Kind.EMPTY) != GroupList.Kind.EMPTY)
+                    .forEach(skipped::add);
+            DrillRound.Changes changes = drill.changes(present, skipped);
+            if (!changes.commits().isEmpty()) {
+                skipped.addAll(await(begin(changes.commits().size()).commit(changes.commits()))
+                        .keySet());
+            }
+            if (!changes.removals().isEmpty()) {
+                skipped.addAll(await(begin(changes.removals().size()).remove(changes.removals()))
+                        .keySet());
+            }
+            write(drill.restored(skipped));
+            if (!present.unreadNow().isEmpty()) {
+                throw new NoAnswerException("some offsets could not be read: " + present.failed());
+            }
+            if (!skipped.isEmpty()) {
+                LOG.warn(
+                        "mirror {}: these groups keep their offsets from the drill: {}",
+                        mirror,
+                        NameList.of(skipped).stored());
+            }
+        }
+
+        private void write(List<StateRecord> records) {
+            if (!records.isEmpty()) {
+                await(writer.write(records));
             }
         }
 

@@ -55,6 +55,7 @@ final class StopSettlingTest {
         return new StopSettling(
                 GroupType.CONSUMER,
                 site.topic,
+                site.topic,
                 site.here,
                 mirror -> {
                     site.holder.set("a stop");

@@ -312,6 +312,17 @@ public sealed interface Request {
      */
     record ReleaseCleaner(MirrorRef ref, UUID topicId) implements Request {}
 
+    /**
+     * Keeps the log cleaner off the replicas that have records from this generation's stop or after it. Idempotent. Answer: {@link Response.Written}.
+     *
+     * @param minutes from now; 0 removes the hold
+     * @param place whether a missing hold is created, which is possible only until the first partition opens
+     */
+    record HoldCompaction(MirrorRef ref, UUID topicId, int minutes, boolean place) implements Request {
+        /** The term of a hold. It outlasts a restart of all daemons, and bounds the growth of a log whose mirror is gone. */
+        public static final int TERM_MINUTES = 120;
+    }
+
     /** Returns the cleaner limits in force on this node. Answer: {@link Response.CleanerLimits}. */
     record DescribeCleanerLimits(List<TopicIdPartition> partitions) implements Request {}
 
@@ -330,6 +341,7 @@ public sealed interface Request {
                 || this instanceof PutRpoTimes
                 || this instanceof LimitCleaner
                 || this instanceof ReleaseCleaner
+                || this instanceof HoldCompaction
                 || this instanceof EnsureEpoch
                 || this instanceof DistrustReplicas
                 || this instanceof ReserveProducerIds;

@@ -316,6 +316,18 @@ final class RequestTypes {
                     },
                     in -> new Request.ReleaseCleaner(ValueFields.ref(in), in.uuid("topic id"))),
             new MessageType<>(
+                    47,
+                    "HOLD_COMPACTION",
+                    Request.HoldCompaction.class,
+                    (out, m) -> {
+                        ValueFields.ref(out, m.ref());
+                        out.uuid(m.topicId());
+                        out.int32(m.minutes());
+                        out.bool(m.place());
+                    },
+                    in -> new Request.HoldCompaction(
+                            ValueFields.ref(in), in.uuid("topic id"), in.int32("minutes"), in.bool("place"))),
+            new MessageType<>(
                     27,
                     "DESCRIBE_CLEANER_LIMITS",
                     Request.DescribeCleanerLimits.class,

@@ -320,7 +320,8 @@ public final class BrokerHooks implements HookTarget {
     @Override
     public long uncleanableOffset(Object log, long offset) {
         UnifiedLog unifiedLog = (UnifiedLog) log;
-        if (node.suspendedCleaning().applies(unifiedLog)) {
+        if (node.suspendedCleaning().applies(unifiedLog)
+                || node.fences().holdsCompaction(unifiedLog, unifiedLog.logEndOffset() - 1)) {
             return 0;
         }
         return Math.min(

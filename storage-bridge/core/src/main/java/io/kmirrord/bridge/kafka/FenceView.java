@@ -44,6 +44,7 @@ public final class FenceView {
     private volatile KnownReplicasTable replicas = KnownReplicasTable.EMPTY;
     private volatile HoldTable holds = HoldTable.EMPTY;
     private volatile CleanerLimitTable cleaner = CleanerLimitTable.EMPTY;
+    private volatile Map<String, String> stored = Map.of();
     private volatile TopicsImage topics = TopicsImage.EMPTY;
     private volatile long viewOffset = -1;
     private volatile boolean stale;
@@ -166,6 +167,15 @@ public final class FenceView {
         return part == null ? Response.CleanerLimits.NONE : limits.of(topicId, partition, part.fence());
     }
 
+    /** Returns whether an offset of a log belongs to a drill whose {@link CompactionHold} is in force. */
+    public boolean holdsCompaction(UnifiedLog log, long offset) {
+        return log.topicId()
+                .filter(id -> mirrored(id, log.topicPartition().partition()) != null)
+                .flatMap(id -> CompactionHold.parse(stored.get(CompactionHold.CONFIG_PREFIX + id)))
+                .filter(hold -> hold.covers(SuspendedCleaning.epochAt(log, offset), System.currentTimeMillis()))
+                .isPresent();
+    }
+
     /** Returns all chunks that have a stored cleaner limit, in force or not. */
     public Set<KnownReplicasText.Chunk> cleanerChunks() {
         return cleaner.values().keySet();
@@ -246,6 +256,7 @@ public final class FenceView {
         FenceTable next = before.read(values, problems);
         replicas = replicas.read(values, problems);
         cleaner = cleaner.read(values, problems);
+        stored = values;
         HoldTable nextHolds = HoldTable.read(values, topicId -> topics.getTopic(topicId) != null, problems);
         loaded = true;
         Set<Uuid> changed = before.changedIn(next);

@@ -149,7 +149,9 @@ final class StaleLogs {
 
     private boolean mayHaveInherited(UnifiedLog log, long end) {
         try {
-            return log.config().compact && new InheritedCompaction(node.line().partition(), log).createdMs(end) > 0;
+            return log.config().compact
+                    && !node.fences().holdsCompaction(log, end)
+                    && new InheritedCompaction(node.line().partition(), log).createdMs(end) > 0;
         } catch (IOException e) {
             LOG.warn("{}: cannot check whether the log is complete below offset {}", log.topicPartition(), end, e);
             return true;

@@ -110,6 +110,8 @@ final class AuditLog {
             return limit.topicId();
         } else if (request instanceof Request.ReleaseCleaner release) {
             return release.topicId();
+        } else if (request instanceof Request.HoldCompaction hold) {
+            return hold.topicId();
         }
         return request instanceof Request.EnsureEpoch ensure ? ensure.topicId() : null;
     }

@@ -192,6 +192,7 @@ class LogsTest {
                 new Request.EndOpen(ref, partition, 0, List.of(7L)),
                 new Request.LimitCleaner(ref, partition.topicId(), Map.of()),
                 new Request.ReleaseCleaner(ref, partition.topicId()),
+                new Request.HoldCompaction(ref, partition.topicId(), 1, true),
                 new Request.DescribeCleanerLimits(List.of()),
                 new Request.CheckControllers(List.of()));
         assertThat(all).hasSize(Request.class.getPermittedSubclasses().length);

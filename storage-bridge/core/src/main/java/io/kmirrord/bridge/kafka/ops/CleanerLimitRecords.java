@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.kafka.ops;
 
 import io.kmirrord.bridge.kafka.CleanerLimit;
+import io.kmirrord.bridge.kafka.CompactionHold;
 import io.kmirrord.bridge.kafka.ControllerMembers;
 import io.kmirrord.bridge.kafka.KnownReplicasText;
 import io.kmirrord.bridge.kafka.KnownReplicasText.Chunk;
@@ -9,20 +10,23 @@ import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.MirrorRef;
+import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.controller.QuorumController;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.jspecify.annotations.Nullable;
 
-/** LIMIT_CLEANER and RELEASE_CLEANER, at the active controller. Paced (hazards.md#metadata-overload). Thread-safe. */
+/** LIMIT_CLEANER, RELEASE_CLEANER and HOLD_COMPACTION, at the active controller. Paced (hazards.md#metadata-overload). Thread-safe. */
 final class CleanerLimitRecords {
     /** With the chunks of the largest request, this stays below the metadata log's batch limit of 8 MiB. */
     private static final int MAX_MIRROR_NAME = 1_000;
@@ -122,6 +126,38 @@ final class CleanerLimitRecords {
             }
             return records;
         }));
+    }
+
+    Response.Written hold(Request.HoldCompaction request) throws BridgeException {
+        String key = CompactionHold.CONFIG_PREFIX + TopicRules.uuid(request.topicId());
+        LockSupport.parkNanos(pacer.reserve(1, System.nanoTime()));
+        return new Response.Written(events.write("HoldCompaction", (controller, version) -> {
+            String present = FenceRecords.value(members, controller, key);
+            String next = held(
+                    request,
+                    FenceRecords.read(members, controller, request.topicId()),
+                    present,
+                    System.currentTimeMillis());
+            return Objects.equals(present, next) ? List.of() : List.of(FenceRecords.config(key, next));
+        }));
+    }
+
+    /** Returns the value to store. A hold proves that no cleaner has run since the stop, so one that has lapsed is never revived. */
+    static @Nullable String held(
+            Request.HoldCompaction request, @Nullable Fence fence, @Nullable String present, long nowMs) {
+        if (fence == null || !fence.ref().equals(request.ref()) || fence.stopEpoch() < 0) {
+            return present;
+        }
+        if (request.minutes() <= 0) {
+            return null;
+        }
+        boolean inForce = CompactionHold.parse(present)
+                .filter(hold -> hold.stopEpoch() == fence.stopEpoch() && hold.untilMs() > nowMs)
+                .isPresent();
+        boolean closed = fence.phase() != Phase.STOPPED && !fence.exceptions().containsValue(Phase.STOPPED);
+        return (request.place() ? closed && !inForce : inForce)
+                ? new CompactionHold(fence.stopEpoch(), nowMs + TimeUnit.MINUTES.toMillis(request.minutes())).toText()
+                : present;
     }
 
     /** Adds the record that removes the limits of a chunk, if it has any. On the controller's event thread. */

@@ -131,6 +131,7 @@ public final class KafkaOperations implements BridgeOperations {
         CleanerLimitRecords limits = new CleanerLimitRecords(events, new Pacer(settings.metadataRecordsPerSecond()));
         on(map, Request.LimitCleaner.class, limits::limit);
         on(map, Request.ReleaseCleaner.class, limits::release);
+        on(map, Request.HoldCompaction.class, limits::hold);
         on(map, Request.CreateTopic.class, create::create);
         on(map, Request.ValidateTopic.class, create::validate);
         on(map, Request.EnsureEpoch.class, epochs::ensure);

@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.kafka.ops;
 
 import io.kmirrord.bridge.hold.Hold;
+import io.kmirrord.bridge.kafka.CompactionHold;
 import io.kmirrord.bridge.rpo.ConfirmedTimes;
 import io.kmirrord.bridge.rpo.Limit;
 import io.kmirrord.bridge.wire.Fence;
@@ -22,6 +23,7 @@ final class LeftoverConfigs {
             Fence.CONFIG_PREFIX,
             UsedEpochs.CONFIG_PREFIX,
             Hold.CONFIG_PREFIX,
+            CompactionHold.CONFIG_PREFIX,
             Limit.CONFIG_PREFIX,
             ConfirmedTimes.CONFIG_PREFIX);
 

@@ -57,6 +57,10 @@ final class ReplicaCheck {
         if (passed < 0 && !log.config().compact) {
             return Obstacle.NONE;
         }
+        if (passed <= offset && node.fences().holdsCompaction(log, offset)) {
+            // Every round started before the stop, and ended below the transactions that were open then.
+            return new Obstacle(Kind.CHECK_OTHERS, "");
+        }
         String subject = "the log cleaner of broker " + node.nodeId();
         if (passed > offset) {
             return new Obstacle(

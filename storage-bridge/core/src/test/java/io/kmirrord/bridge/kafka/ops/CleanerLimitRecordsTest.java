@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.bridge.kafka.CleanerLimit;
+import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.MirrorRef;
+import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.bridge.wire.Request;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class CleanerLimitRecordsTest {
@@ -25,6 +29,21 @@ final class CleanerLimitRecordsTest {
                 CleanerLimitRecords.changes(new Request.LimitCleaner(REF, TOPIC, offsets), 10_000, stored::get);
         stored.putAll(changes);
         return changes;
+    }
+
+    private static @Nullable String held(Phase phase, int minutes, boolean place, @Nullable String present) {
+        Fence fence = new Fence("west", 7, phase, 1 << 20, new TreeMap<>());
+        return CleanerLimitRecords.held(
+                new Request.HoldCompaction(fence.ref(), new UUID(1, 2), minutes, place), fence, present, 1_000);
+    }
+
+    @Test
+    void aCompactionHoldIsNeitherPlacedLateNorRevived() {
+        assertThat(held(Phase.STOPPING, 1, true, null)).isEqualTo("v1;1048576;61000");
+        assertThat(held(Phase.STOPPED, 1, true, null)).isNull();
+        assertThat(held(Phase.STOPPED, 1, false, "v1;1048576;2000")).isEqualTo("v1;1048576;61000");
+        assertThat(held(Phase.STOPPED, 1, false, "v1;1048576;999")).isEqualTo("v1;1048576;999");
+        assertThat(held(Phase.STOPPED, 0, false, "v1;1048576;2000")).isNull();
     }
 
     @Test

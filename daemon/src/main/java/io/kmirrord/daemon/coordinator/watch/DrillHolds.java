@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.watch;
+
+import io.kmirrord.bridge.wire.MirrorRef;
+import io.kmirrord.bridge.wire.Request;
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.view.StateView;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Renews the compaction holds of a drill's topics, and removes those that a failover takes over. Confined to one thread; blocks. */
+public final class DrillHolds {
+    private static final Logger LOG = LoggerFactory.getLogger(DrillHolds.class);
+    private static final Duration TICK = Duration.ofSeconds(5);
+    private static final Duration RENEWAL = Duration.ofMinutes(Request.HoldCompaction.TERM_MINUTES / 6);
+
+    private final MirrorCalls calls;
+    /** The generations of the drill's topics at the last check. */
+    private final Map<String, Long> drilled = new HashMap<>();
+
+    private long dueNanos = System.nanoTime();
+
+    public DrillHolds(MirrorCalls calls) {
+        this.calls = calls;
+    }
+
+    /** Checks once, and returns the time until the next check. */
+    public Duration run() {
+        Map<StateView.DesiredTopic, Boolean> stopped = Calls.await(() -> calls.state()
+                .topic()
+                .read(view -> view.topics(calls.mirror()).values().stream()
+                        .filter(topic -> topic.state() == Desired.STOPPED && topic.topicId() != null)
+                        .collect(Collectors.toMap(topic -> topic, view::isDrilled))));
+        boolean due = System.nanoTime() - dueNanos >= 0;
+        Map<String, Long> before = Map.copyOf(drilled);
+        drilled.clear();
+        stopped.forEach((topic, drill) -> {
+            if (drill) {
+                drilled.put(topic.topic(), topic.generation());
+            }
+            if (drill ? due : before.getOrDefault(topic.topic(), 0L) == topic.generation()) {
+                send(topic, drill ? Request.HoldCompaction.TERM_MINUTES : 0);
+            }
+        });
+        if (due) {
+            dueNanos = System.nanoTime() + RENEWAL.toNanos();
+        }
+        return TICK;
+    }
+
+    private void send(StateView.DesiredTopic topic, int minutes) {
+        CompletableFuture<?> unused = calls.parts()
+                .controller()
+                .holdCompaction(new Request.HoldCompaction(
+                        new MirrorRef(topic.mirror(), topic.generation()),
+                        Objects.requireNonNull(topic.topicId()),
+                        minutes,
+                        false))
+                .whenComplete((written, problem) -> {
+                    if (problem != null) {
+                        LOG.info(
+                                "mirror {}: any compaction hold of topic {} keeps its term: {}",
+                                topic.mirror(),
+                                topic.topic(),
+                                problem.getMessage());
+                    }
+                });
+    }
+}
