@@ -74,6 +74,9 @@ final class Samples {
             return new UUID(random.nextLong(), random.nextLong() | 1);
         } else if (form == int.class || form == Integer.class) {
             return name.equals("partition") ? random.nextInt(Integer.MAX_VALUE) : random.nextInt();
+        } else if (name.equals("createdMs")) {
+            // An optional suffix of a text, which the released frames lack.
+            return 0L;
         } else if (form == long.class || form == Long.class) {
             return name.equals("generation") ? 1 + random.nextInt(1000) : random.nextLong();
         } else if (form == short.class) {
