@@ -4,6 +4,8 @@ package io.kmirrord.cli.plan;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.Touch;
+import io.kmirrord.statemachine.view.DrillEnd;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -13,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -84,6 +87,30 @@ public final class DrillMarks {
         }
         records.addAll(stop.records());
         return new Plan(steps, records, stop.goals(), notes);
+    }
+
+    /** Returns a warning if some partitions have not finished the end of their drill. */
+    public static Optional<String> unfinished(StateView view, String mirror) {
+        List<StateView.DesiredTopic> ending = view.topics(mirror).values().stream()
+                .filter(topic -> topic.state() != Desired.STOPPED
+                        && DrillEnd.of(view, mirror, topic.topic(), topic.generation())
+                                .isPresent())
+                .toList();
+        if (ending.isEmpty()) {
+            return Optional.empty();
+        }
+        MirrorSnapshot facts = MirrorSnapshot.of(view, mirror);
+        List<String> topics = ending.stream()
+                .filter(topic -> facts.statesOf(topic.topicId()).values().stream()
+                        .anyMatch(state -> state.id().generation() < topic.generation()
+                                || (state.memory().touch() != Touch.MIRRORED
+                                        && state.memory().lastStop() != null)))
+                .map(StateView.DesiredTopic::topic)
+                .toList();
+        return topics.isEmpty()
+                ? Optional.empty()
+                : Optional.of("end-drill has not finished for " + Texts.some(topics)
+                        + ", so test records and their group offsets can stay");
     }
 
     /** Returns the note that names the end of a drill. */

@@ -6,12 +6,15 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Touch;
+import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.DrillEnd;
 import io.kmirrord.statemachine.view.DrillOffsets;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -64,11 +68,11 @@ public record DrillRestart(MirrorSnapshot facts, List<String> topics) {
     }
 
     /**
-     * Returns a start that needs neither the source nor the coordinator, which would wait for it.
+     * Returns the generation of the start.
      *
-     * @throws io.kmirrord.cli.io.CliException NO_DRILL if a failover has taken a topic over
+     * @throws io.kmirrord.cli.io.CliException NO_DRILL if a failover has taken a topic over since the plan, as during the prompt
      */
-    public Plan withoutSource(StateView view, StartRequestPlan start, Stamp stamp) {
+    public long generation(StateView view, StartRequestPlan start, Stamp stamp) {
         List<String> ended = topics.stream()
                 .filter(topic -> view.desiredTopic(facts.mirror(), topic)
                         .filter(view::isDrilled)
@@ -77,7 +81,12 @@ public record DrillRestart(MirrorSnapshot facts, List<String> topics) {
         if (!ended.isEmpty()) {
             throw CliError.NO_DRILL.with(facts.mirror(), Texts.some(ended));
         }
-        long generation = start.decide(view, stamp).generation();
+        return start.decide(view, stamp).generation();
+    }
+
+    /** Returns a start that needs neither the source nor the coordinator, which would wait for it. Fails as {@link #generation}. */
+    public Plan withoutSource(StateView view, StartRequestPlan start, Stamp stamp) {
+        long generation = generation(view, start, stamp);
         List<StateRecord> records = new ArrayList<>(List.of(stamp.operation(facts.mirror(), "start", topics)));
         // The request of an earlier attempt could otherwise start the topics again after their failover.
         records.addAll(OpenRequests.withdrawn(view, facts.mirror()));
@@ -121,6 +130,18 @@ public record DrillRestart(MirrorSnapshot facts, List<String> topics) {
         return matching(
                 (partition, state) -> saved(view, partition, state, false).isPresent()
                         || saved(view, partition, state, true).isPresent());
+    }
+
+    /** Returns a note for each saved offset of the partitions that are not restored. */
+    public List<String> savedOffsets(StateView view) {
+        List<String> notes = new ArrayList<>();
+        stops().forEach((partition, state) -> Stream.of(false, true)
+                .flatMap(share -> saved(view, partition, state, share).stream())
+                .flatMap(saved -> saved.groups().stream())
+                .forEach(one -> notes.add("before the drill, group "
+                        + Printable.line(URLDecoder.decode(one.id(), StandardCharsets.UTF_8))
+                        + (one.offset() < 0 ? " had no offset" : " had offset " + one.offset()) + " in " + partition)));
+        return notes.stream().sorted().toList();
     }
 
     private Set<String> matching(BiPredicate<TopicPartition, Recorded> test) {

@@ -96,19 +96,23 @@ record DrillEffects(StateTopic topic, BridgeEffects local, ControllerCalls contr
                 .thenCompose(held -> ending(
                         partition,
                         effect.id(),
-                        end -> end.rewind() != null && effect.commits().isEmpty()))
+                        end -> committing(end, partition).isPresent()
+                                && effect.commits().isEmpty()))
                 .thenApply(found -> found.map(ending -> withCommits(partition, effect, ending))
                         .orElse(effect));
     }
 
+    private static Optional<Rewind.Target> committing(DrillEnd end, MirrorPartition partition) {
+        return Optional.ofNullable(end.rewind())
+                .map(rewind -> rewind.partitions().get(partition.id().partition()))
+                .filter(target -> !target.commits().isEmpty());
+    }
+
     /** A consistent drill committed transactions whose markers had not been replicated. Aborting them now would tear them. */
     private static Effect.AbortOpen withCommits(MirrorPartition partition, Effect.AbortOpen effect, Ending ending) {
-        Rewind.Target target = Objects.requireNonNull(ending.end().rewind())
-                .partitions()
-                .get(partition.id().partition());
+        Rewind.Target target = committing(ending.end(), partition).orElseThrow();
         Position stop = ending.state().position();
-        return target != null
-                        && stop != null
+        return stop != null
                         && stop.lmo() == target.end()
                         && ending.state().memory().cuts().rewind() == null
                 ? new Effect.AbortOpen(effect.id(), target.commits())

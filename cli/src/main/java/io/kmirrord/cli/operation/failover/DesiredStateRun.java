@@ -149,6 +149,7 @@ public record DesiredStateRun(
         if (!drilled.isEmpty()) {
             warnings.add(DrillMarks.endFirst(call.mirror(), drilled));
         }
+        destination.read(view -> DrillMarks.unfinished(view, call.mirror())).ifPresent(warnings::add);
         if (!abandoned.isEmpty()) {
             warnings.add(ConsistentPlan.abandons(abandoned));
         }

@@ -60,6 +60,7 @@ public record MovePreview(Invocation call, DesiredStateVerb verb) {
         if (!drilled.isEmpty()) {
             warnings.add(DrillMarks.endFirst(call.mirror(), drilled));
         }
+        destination.read(view -> DrillMarks.unfinished(view, call.mirror())).ifPresent(warnings::add);
         FirstReplication.unfinished(seen.evidence()).ifPresent(warnings::add);
         if (!PlainFailover.ignoresProtection(seen.config())) {
             warnings.add(PlainFailover.EXACTLY_ONCE);

@@ -58,6 +58,10 @@ public record EndDrillRun(
         ChangeReport report = end(destination, consent, plan, restart);
         if (!mode.dryRun()) {
             unrestored.addAll(destination.readToEnd(restart::unrestored));
+            // The admin API's callers may not see other teams' groups, so these are no part of the report.
+            if (report.allDone()) {
+                destination.read(restart::savedOffsets).forEach(call::note);
+            }
         }
         return unrestored.isEmpty()
                 ? report
@@ -150,15 +154,18 @@ public record EndDrillRun(
         consent.require(call, VERB, destination.readToEnd(decide).steps());
         Plan written = destination.readToEnd(decide);
         run.carried().write(destination, written);
-        finish(run, plan);
         Plan all = new Plan(
                 written.steps(),
                 written.records(),
                 Stream.concat(plan.started().stream(), written.goals().stream()).toList(),
                 written.notes());
-        return run.carried()
-                .await(destination, all, run.carried().waiter(destination), Map.of(), List.of())
-                .withNext(next);
+        ChangeReport report =
+                run.carried().await(destination, all, run.carried().waiter(destination), Map.of(), List.of());
+        if (!report.allDone()) {
+            return report.withNext("run end-drill again; until it succeeds, a failover can keep test records");
+        }
+        finish(run, plan);
+        return report.withNext(next);
     }
 
     private StartRun newRun(Destination destination) {
@@ -206,7 +213,7 @@ public record EndDrillRun(
             StartRequestPlan start = start(run, plan);
             Stamp stamp = run.carried().stamp();
             destination.write(restart.declared(
-                    destination.readToEnd(view -> start.decide(view, stamp)).generation(), false, stamp.nowMs()));
+                    destination.readToEnd(view -> restart.generation(view, start, stamp)), false, stamp.nowMs()));
             return run.start(start, plan.started(), () -> finish(run, plan));
         }
         finish(run, plan);

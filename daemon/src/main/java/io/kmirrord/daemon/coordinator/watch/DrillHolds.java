@@ -6,12 +6,14 @@ import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.StateView;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,8 +25,7 @@ public final class DrillHolds {
     private static final Duration RENEWAL = Duration.ofMinutes(Request.HoldCompaction.TERM_MINUTES / 6);
 
     private final MirrorCalls calls;
-    /** The generations of the drill's topics at the last check. */
-    private final Map<String, Long> drilled = new HashMap<>();
+    private final Set<StateView.DesiredTopic> released = ConcurrentHashMap.newKeySet();
 
     private long dueNanos = System.nanoTime();
 
@@ -38,15 +39,12 @@ public final class DrillHolds {
                 .topic()
                 .read(view -> view.topics(calls.mirror()).values().stream()
                         .filter(topic -> topic.state() == Desired.STOPPED && topic.topicId() != null)
+                        .filter(topic -> view.isDrilled(topic) || wasDrilled(view, topic))
                         .collect(Collectors.toMap(topic -> topic, view::isDrilled))));
         boolean due = System.nanoTime() - dueNanos >= 0;
-        Map<String, Long> before = Map.copyOf(drilled);
-        drilled.clear();
+        released.retainAll(stopped.keySet());
         stopped.forEach((topic, drill) -> {
-            if (drill) {
-                drilled.put(topic.topic(), topic.generation());
-            }
-            if (drill ? due : before.getOrDefault(topic.topic(), 0L) == topic.generation()) {
+            if (drill ? due : released.add(topic)) {
                 send(topic, drill ? Request.HoldCompaction.TERM_MINUTES : 0);
             }
         });
@@ -54,6 +52,12 @@ public final class DrillHolds {
             dueNanos = System.nanoTime() + RENEWAL.toNanos();
         }
         return TICK;
+    }
+
+    /** Only the end of a drill removes its saved offsets. */
+    private static boolean wasDrilled(StateView view, StateView.DesiredTopic topic) {
+        return view.get(new RecordKey.DrillOffsets(topic.mirror(), topic.topic(), 0, false))
+                .isPresent();
     }
 
     private void send(StateView.DesiredTopic topic, int minutes) {
@@ -66,7 +70,8 @@ public final class DrillHolds {
                         false))
                 .whenComplete((written, problem) -> {
                     if (problem != null) {
-                        LOG.info(
+                        released.remove(topic);
+                        LOG.debug(
                                 "mirror {}: any compaction hold of topic {} keeps its term: {}",
                                 topic.mirror(),
                                 topic.topic(),

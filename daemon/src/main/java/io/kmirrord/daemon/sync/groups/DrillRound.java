@@ -81,7 +81,7 @@ record DrillRound(
     }
 
     /** Returns the records to write. An earlier attempt may have moved a group past the mark, so its entries stay. */
-    List<StateRecord> saved(GroupOffsets present, boolean complete, long nowMs) {
+    List<StateRecord> saved(GroupOffsets present, GroupFacts facts, boolean complete, long nowMs) {
         Map<String, Set<String>> readers = new HashMap<>();
         present.offsets()
                 .forEach((group, offsets) -> offsets.keySet()
@@ -92,9 +92,12 @@ record DrillRound(
             Map<String, DrillOffsets.Saved> groups = new TreeMap<>();
             earlier.groups().forEach(one -> groups.put(one.id(), one));
             for (String group : readers.getOrDefault(partition.topic(), Set.of())) {
-                CommittedOffset offset = present.offsets()
-                        .getOrDefault(group, Map.of())
-                        .getOrDefault(partition, new CommittedOffset(-1, -1, ""));
+                CommittedOffset offset = clamped(
+                        facts,
+                        new GroupPlan.Pair(group, partition),
+                        present.offsets()
+                                .getOrDefault(group, Map.of())
+                                .getOrDefault(partition, new CommittedOffset(-1, -1, "")));
                 groups.computeIfAbsent(
                         URLEncoder.encode(group, StandardCharsets.UTF_8),
                         id -> new DrillOffsets.Saved(
@@ -112,6 +115,14 @@ record DrillRound(
             }
         });
         return records;
+    }
+
+    /** The next generation does not know the truncations that a group has not followed yet. */
+    private static CommittedOffset clamped(GroupFacts facts, GroupPlan.Pair pair, CommittedOffset offset) {
+        long to = facts.cutTo(pair);
+        return to >= 0 && to < offset.offset() && !facts.progressed(pair, offset.offset(), Long.MAX_VALUE)
+                ? new CommittedOffset(to, -1, "")
+                : offset;
     }
 
     private static String decoded(String text) {

@@ -183,7 +183,7 @@ public final class StopSettling {
             GroupList local = await(groups.list(scope.get()));
             if (await(topic.read(view -> DrillRound.concerns(view, mirror, partitions)))) {
                 DrillRound drill = await(topic.readToEnd(view -> DrillRound.read(view, mirror, type, partitions)));
-                save(drill, StopRound.wanted(scope.get(), local), local);
+                save(drill, scope.get().of(local), local);
                 restore(drill, local);
                 if (drill.starting().equals(partitions)) {
                     return;
@@ -213,8 +213,11 @@ public final class StopSettling {
         private void save(DrillRound drill, Set<String> wanted, GroupList local) {
             if (!drill.opening().isEmpty()) {
                 GroupOffsets present = await(groups.offsets(wanted));
+                GroupFacts facts = await(topic.read(view -> GroupFacts.read(view, mirror, type)))
+                        .orElse(GroupFacts.NONE);
                 write(drill.saved(
                         present,
+                        facts,
                         local.problems().isEmpty() && present.unreadNow().isEmpty(),
                         System.currentTimeMillis()));
             }
