@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ final class OutageMoves {
     private final OutageFlow flow;
     private final Traffic traffic;
     private final ReplicaAudit audit;
+    private final Tombstones tombstones;
 
     /** Null while the standby mirrors the active cluster. */
     private @Nullable Counts stop;
@@ -40,6 +42,7 @@ final class OutageMoves {
         this.flow = flow;
         this.traffic = traffic;
         this.audit = audit;
+        this.tombstones = new Tombstones(scenario, flow, traffic);
     }
 
     boolean isMirroring() {
@@ -63,6 +66,7 @@ final class OutageMoves {
     }
 
     private void open(List<String> options) {
+
         if (isMirroring() && scenario.twists().contains(Twist.OPEN_TRANSACTION)) {
             traffic.duringTransaction(flow.active(), () -> {
                 audit.replicated();
@@ -79,7 +83,7 @@ final class OutageMoves {
         Console result = predicted("failover", options);
         if (result.exitCode() != 0) {
             fail("failover", result);
-            result = repeat(() -> run(flow.standby(), "failover", options));
+            result = repeat(() -> predicted("failover", options));
         }
         if (stop == null) {
             stop = Counts.afterStop(flow, before);
@@ -91,29 +95,51 @@ final class OutageMoves {
     }
 
     private void endDrill() {
-        Console plan = run(flow.standby(), "end-drill", List.of("--dry-run"));
-        truncate("end-drill", plan, Set.of(ReplicaLog.Type.DATA), () -> run(flow.standby(), "end-drill", List.of()));
+        truncate(
+                "end-drill",
+                Set.of(ReplicaLog.Type.DATA),
+                () -> run(flow.standby(), "end-drill", List.of("--dry-run")),
+                plan -> run(flow.standby(), "end-drill", consented(plan)));
     }
 
     private void failback() {
         List<String> options = new ArrayList<>(paired(flow.standby(), flow.active()));
         options.addAll(List.of("--active", flow.active().name()));
-        Console plan = flow.on(flow.active()).run("plan failback", words(options, "-o", "json"));
-        requireNonNull(stop).plannedFailback(Operator.json(plan));
-        options.addAll(
-                List.of("--confirm-loss", Long.toString(Counts.detail(Operator.json(plan), "records to truncate"))));
-        truncate(
-                "failback",
-                plan,
-                Set.of(ReplicaLog.Type.DATA, ReplicaLog.Type.ABORT),
-                () -> run(flow.active(), "failback", options));
+        Supplier<Console> planner = () -> flow.on(flow.active()).run("plan failback", words(options, "-o", "json"));
+        truncate("failback", Set.of(ReplicaLog.Type.DATA, ReplicaLog.Type.ABORT), planner, plan -> {
+            requireNonNull(stop).plannedFailback(Operator.json(plan));
+            String loss = Long.toString(Counts.detail(Operator.json(plan), "records to truncate"));
+            return run(flow.active(), "failback", consented(plan, words(options, "--confirm-loss", loss)));
+        });
+    }
+
+    /** Adds the consent that an expired tombstone needs, and which the plan must request. */
+    private List<String> consented(Console plan, String... options) {
+        if (!tombstones.expire()) {
+            return List.of(options);
+        }
+        boolean named = Operator.elements(Operator.json(plan).path("steps")).stream()
+                .map(JsonNode::asText)
+                .anyMatch(step -> step.contains(tombstones.topic()) && step.contains("from scratch"));
+        if (plan.exitCode() == 0 && !(named && plan.out().contains("--overwrite-local"))) {
+            flow.violation("the plan does not predict that a tombstone of " + tombstones.topic() + " has expired");
+        }
+        return List.of(words(List.of(options), "--overwrite-local"));
     }
 
     /** Runs a command that truncates the standby, to which clients have written records of the given types. */
-    private void truncate(String name, Console plan, Set<ReplicaLog.Type> types, Supplier<Console> command) {
+    private void truncate(
+            String name, Set<ReplicaLog.Type> types, Supplier<Console> planner, UnaryOperator<Console> move) {
+        tombstones.beforeReturn();
         Counts counts = requireNonNull(stop);
         Map<TopicPartition, List<Item>> tails = counts.tails(types);
-        Console result = new Prediction(name, plan, flow::violation).check(command.get());
+        List<Console> plans = new ArrayList<>();
+        Supplier<Console> command = () -> {
+            Console plan = planner.get();
+            plans.add(0, plan);
+            return new Prediction(name, plan, flow::violation).check(move.apply(plan));
+        };
+        Console result = command.get();
         if (isRejected(result)) {
             if (counts.removed(tails) > 0) {
                 flow.violation(name + " was rejected, but has truncated records");
@@ -121,19 +147,23 @@ final class OutageMoves {
             repairCause(name, result, List.of(flow.standbyOutage()));
             result = repeat(command);
         }
-        counts.truncated(result, tails);
+        // The count includes the logs that were emptied before the command returned.
+        if (!tombstones.expire()) {
+            counts.truncated(result, tails);
+        }
         if (result.exitCode() != 0) {
             List<JsonNode> unfinished = unfinished(result);
             List<JsonNode> emptied = unfinished.stream()
                     .filter(row -> row.toString().contains("--overwrite-local"))
                     .toList();
-            replicateFromScratch(name, plan, emptied, counts);
+            replicateFromScratch(name, plans.get(0), emptied, counts);
             if (emptied.isEmpty() || emptied.size() < unfinished.size()) {
                 repairCause(name, result, List.of(flow.standbyOutage()));
                 flow.on(flow.standby()).run("recover", "--no-wait");
             }
         }
         counts.salvaged(tails);
+        tombstones.afterReturn();
         stop = null;
     }
 
@@ -172,8 +202,8 @@ final class OutageMoves {
     }
 
     private void switchover() {
-        Supplier<Console> command = () -> run(flow.standby(), "switchover", paired(flow.active(), flow.standby()));
-        Console result = predicted("switchover", paired(flow.active(), flow.standby()));
+        Supplier<Console> command = () -> predicted("switchover", paired(flow.active(), flow.standby()));
+        Console result = command.get();
         if (result.exitCode() != 0) {
             if (isRejected(result) && !result.err().contains(Moves.COMMITTED)) {
                 // The source must still be writable.

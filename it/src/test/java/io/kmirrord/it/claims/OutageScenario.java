@@ -58,6 +58,14 @@ record OutageScenario(long seed, List<Move> moves, Outage west, Outage east, Set
         COMPACTED_TAIL
     }
 
+    /** What happens to a tombstone of {@link Topic#TABLE} that the active cluster receives while the standby does not replicate. */
+    enum Expiry {
+        NONE,
+        EXPIRED,
+        /** The operator raises {@code delete.retention.ms} when the tombstone is already gone. */
+        RAISED_TOO_LATE
+    }
+
     /**
      * The trouble of one broker, which lasts until after the last move.
      *
@@ -102,6 +110,18 @@ record OutageScenario(long seed, List<Move> moves, Outage west, Outage east, Set
                 random.nextBoolean() ? 0 : random.nextInt(moves.size()));
     }
 
+    /** A quarter of the seeds that start with a stop have one. A full disk would keep the replication from scratch from finishing. */
+    Expiry expiry() {
+        if (has(Trouble.FULL_DISK) || moves.get(0) == Move.SWITCHOVER) {
+            return Expiry.NONE;
+        }
+        return switch ((int) (seed % 8)) {
+            case 2 -> Expiry.EXPIRED;
+            case 3 -> Expiry.RAISED_TOO_LATE;
+            default -> Expiry.NONE;
+        };
+    }
+
     boolean has(Trouble trouble) {
         return west.trouble() == trouble || east.trouble() == trouble;
     }
@@ -125,6 +145,7 @@ record OutageScenario(long seed, List<Move> moves, Outage west, Outage east, Set
 
     @Override
     public String toString() {
-        return "seed %d: %s; west %s; east %s; diverging %s; %s".formatted(seed, moves, west, east, diverging, twists);
+        return "seed %d: %s; west %s; east %s; diverging %s; %s; expiry %s"
+                .formatted(seed, moves, west, east, diverging, twists, expiry());
     }
 }

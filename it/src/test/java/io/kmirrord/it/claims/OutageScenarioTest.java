@@ -70,6 +70,12 @@ final class OutageScenarioTest {
                 one -> one.west().equals(new Outage(Trouble.BROKER_KILLED, true, 0))
                         && one.moves().get(0) == Move.FAILOVER
                         && !one.diverging().contains(Topic.STATE),
+                "a tombstone expires during a drill",
+                one -> one.expiry() == OutageScenario.Expiry.EXPIRED
+                        && one.moves().contains(Move.END_DRILL),
+                "a late raise hides an expired tombstone from a failback",
+                one -> one.expiry() == OutageScenario.Expiry.RAISED_TOO_LATE
+                        && one.moves().contains(Move.FAILBACK),
                 "a catch-up meets a full disk",
                 one -> startsOnEast(one, Trouble.FULL_DISK),
                 "leaders move away from a dead daemon",

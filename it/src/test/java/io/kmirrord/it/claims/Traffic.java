@@ -25,6 +25,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.awaitility.Awaitility;
 
 /** The producers of a history with a cluster operator, and the records that each cluster must have. Not thread-safe. */
 final class Traffic implements AutoCloseable {
@@ -59,10 +60,12 @@ final class Traffic implements AutoCloseable {
     }
 
     private void create(Brokers cluster, String topic, int partitions) {
+        Map<String, String> configs = new HashMap<>(scenario.isCompacted(topic) ? COMPACTED : Map.of());
+        if (topic.equals(scenario.name(Topic.TABLE)) && scenario.expiry() != OutageScenario.Expiry.NONE) {
+            configs.putAll(Tombstones.SHORT_LIVED);
+        }
         NewTopics.create(
-                cluster.admin(),
-                Patience.RECOVERY,
-                new NewTopic(topic, partitions, (short) 3).configs(scenario.isCompacted(topic) ? COMPACTED : Map.of()));
+                cluster.admin(), Patience.RECOVERY, new NewTopic(topic, partitions, (short) 3).configs(configs));
         IntStream.range(0, partitions).forEach(partition -> written.add(new TopicPartition(topic, partition)));
     }
 
@@ -124,6 +127,27 @@ final class Traffic implements AutoCloseable {
                 () -> cluster.inSyncReplicas().stream()
                         .flatMap(replica -> replica.log().items().stream())
                         .noneMatch(item -> replaced.contains(new Write(item.key(), item.value()))));
+    }
+
+    /** Deletes the oldest key of a table, which both clusters have, and compacts until no in-sync replica has a trace of it. */
+    void deleteWithoutTrace(Brokers cluster, TopicPartition table) {
+        String key = requireNonNull(cluster.leaderLogs().get(table)).items().stream()
+                .filter(item -> item.key().startsWith("k"))
+                .findFirst()
+                .orElseThrow()
+                .key();
+        send(cluster, producer(cluster), List.of(table), same -> List.of(new Write(key, "")));
+        Awaitility.await("the tombstone of " + key + " has expired")
+                .atMost(Patience.RECOVERY)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(5))
+                .until(() -> {
+                    compact(cluster, List.of(table));
+                    return cluster.inSyncReplicas().stream()
+                            .flatMap(replica -> replica.log().items().stream())
+                            .noneMatch(item -> item.key().equals(key));
+                });
     }
 
     void bulk(Brokers cluster, TopicPartition partition, long bytes) {
