@@ -14,7 +14,10 @@ import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.ProfileFiles;
 import io.kmirrord.testkit.security.CertificateAuthority;
 import io.kmirrord.testkit.security.SecuredListeners;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +88,18 @@ final class RenewedCredentialsIT {
     void aRenewedCertificateIsTried() {
         authority.issueExpired("broker", "ip:127.0.0.1");
         assertRejected("expired");
+        authority.issue("broker", "ip:127.0.0.1");
+        fixture.source().node(1).restart();
+        assertAccepted();
+    }
+
+    @Test
+    void aCertificateOfAnUnknownAuthorityIsNoLostSource() throws IOException {
+        Path keyStore = authority.issue("broker", "ip:127.0.0.1").keyStore();
+        CertificateAuthority unknown =
+                CertificateAuthority.create(CLUSTERS.dir().resolve("unknown"));
+        Files.copy(unknown.issue("broker", "ip:127.0.0.1").keyStore(), keyStore, StandardCopyOption.REPLACE_EXISTING);
+        assertRejected("does not trust");
         authority.issue("broker", "ip:127.0.0.1");
         fixture.source().node(1).restart();
         assertAccepted();
