@@ -58,7 +58,7 @@ record OutageScenario(long seed, List<Move> moves, Outage west, Outage east, Set
         COMPACTED_TAIL
     }
 
-    /** What happens to a tombstone of {@link Topic#TABLE} that the active cluster receives while the standby does not replicate. */
+    /** The fate of a tombstone of {@link Topic#TABLE} that the active cluster receives while the standby does not replicate. */
     enum Expiry {
         NONE,
         EXPIRED,
