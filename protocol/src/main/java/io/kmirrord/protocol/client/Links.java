@@ -16,11 +16,11 @@ import io.kmirrord.protocol.net.NettyResources;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -167,7 +167,9 @@ final class Links implements AutoCloseable {
 
     /** All reasons, each once; a refused login before what repeating may cure, since somebody has to change something. */
     private static WireException all(List<WireException> failures) {
-        Set<String> reasons = new LinkedHashSet<>();
+        // Brokers are tried in random order, and callers log a reason whenever its text changes. Bootstrap addresses
+        // sort last.
+        Set<String> reasons = new TreeSet<>(Comparator.reverseOrder());
         failures.forEach(failure -> reasons.add(String.valueOf(failure.getMessage())));
         String text = "no broker responded: " + String.join("; ", reasons);
         for (WireException failure : failures) {
