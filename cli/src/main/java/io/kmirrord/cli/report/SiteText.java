@@ -237,7 +237,8 @@ record SiteText(SiteReport report, boolean all) {
         List<String> lines = new ArrayList<>();
         List<Member> plain = having(one -> !one.consistent());
         if (report.consistent() && !plain.isEmpty()) {
-            lines.add("plain failover, because " + MirrorSettings.CONSISTENT + " is not enabled: " + names(plain));
+            lines.add("plain failover, because " + MirrorSettings.CONSISTENT
+                    + " is not enabled or no topic is replicating: " + names(plain));
         }
         lines.addAll(grouped(
                 report.mirrors().stream()

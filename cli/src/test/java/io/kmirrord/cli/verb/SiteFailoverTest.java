@@ -164,7 +164,7 @@ final class SiteFailoverTest {
                 Map.of("code", DaemonRequest.ConsistentFailover.NO_RECOVERY_POINT)));
         assertThat(run(ExitCode.REFUSED, "plan failover --source west --consistent")
                         .out())
-                .contains("BLOCKED", "is not enabled: a, b");
+                .contains("BLOCKED", "is not enabled or no topic is replicating: a, b");
         assertThat(run(ExitCode.PARTIAL, "failover --source west --consistent").out())
                 .contains("FAILED", "no journal")
                 .doesNotContain("SOURCE c");
@@ -201,6 +201,29 @@ final class SiteFailoverTest {
                 .allSatisfy(text ->
                         assertThat(text).containsSubsequence("In a drill", "  mirrorctl end-drill b\n", "MIRROR"));
         assertThat(run.out()).doesNotContain("In a drill");
+    }
+
+    @Test
+    void aMirrorThatWasFailedOverPlainlyIsDone() {
+        mirror("c", "west", "W", true);
+        run(0, "failover c --yes");
+        assertThat(run(0, "failover --source west --consistent").out())
+                .contains("3 of 3 mirrors done", "replicating: a, b, c", "--peer SOURCE c");
+    }
+
+    @Test
+    void aConsistentFailoverRecommendsEndingTheDrill() {
+        coordinate(new RecordValue.Outcome(false, "no journal", 1, FakeCluster.NOW_MS, Map.of()));
+        run(0, "failover c --drill --yes");
+        String advice = "first run `mirrorctl end-drill c`";
+        assertThat(run(ExitCode.REFUSED, "plan failover c --consistent").err()).contains(advice);
+        assertThat(run(ExitCode.REFUSED, "failover c --consistent").err()).contains(advice);
+        assertThat(run(ExitCode.PARTIAL, "failover --source west --consistent --yes")
+                        .out())
+                .contains("In a drill", advice);
+        cluster.state.seed(Samples.desired("c", "running", Desired.MIRRORING));
+        assertThat(run("failover c --consistent").err())
+                .contains("warning: a consistent failover does not cover the drill of tc; " + advice);
     }
 
     @Test

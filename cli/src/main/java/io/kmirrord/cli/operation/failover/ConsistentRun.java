@@ -136,6 +136,7 @@ public record ConsistentRun(
         if (pendingGap > 0) {
             OffsetGapPlan.requireSupport(mirror(), pendingGap, call.heartbeats(destination));
         }
+        checkDrill(selection);
         if (!destination.read(plan::unfinished).isEmpty()
                 || (selection.running().isEmpty() && !selection.rewound().isEmpty())) {
             // The command reports on a failover that has started, whatever has changed since.
@@ -164,6 +165,22 @@ public record ConsistentRun(
                 .flatMap(OrderAdvice::setting)
                 .ifPresent(text -> call.note("warning: " + text));
         return selection;
+    }
+
+    /** Unlike a plain failover, this one leaves a drill as it is, so a later end-drill would truncate the applications' records. */
+    private void checkDrill(Selection selection) {
+        List<String> drilled = destination.read(view ->
+                view.drilled(mirror()).stream().filter(check().selected()).toList());
+        if (drill || drilled.isEmpty()) {
+            return;
+        }
+        String fact = "a consistent failover does not cover the drill of " + Texts.some(drilled);
+        String remedy =
+                "first run `mirrorctl end-drill " + mirror() + "`, which removes the test records and needs no source";
+        if (selection.running().isEmpty() && destination.read(plan::unfinished).isEmpty()) {
+            throw rejection(RecoveryCause.NO_RUNNING_TOPIC, fact, remedy);
+        }
+        call.note("warning: " + fact + "; " + remedy);
     }
 
     /** A coordinator that is down may return in time, and one that has just started lists the request in a later heartbeat. */

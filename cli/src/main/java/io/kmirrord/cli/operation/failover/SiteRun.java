@@ -229,11 +229,8 @@ public final class SiteRun {
                         name, StatePartitions.of(name), call.cluster().config().stateTopic());
             }
             drilled = state.read(view -> !view.drilled(name).isEmpty());
-            // A mirror without topics has no recovery point, and nothing to tear.
-            Report result = step.run(
-                    own,
-                    state,
-                    mirror.consistent() && state.read(view -> !view.topics(name).isEmpty()));
+            boolean consistent = mirror.consistent() && (drilled || state.read(view -> needsRecoveryPoint(view, name)));
+            Report result = step.run(own, state, consistent);
             drilled = state.read(view -> !view.drilled(name).isEmpty());
             boolean opened = !preview
                     && !drilled
@@ -242,7 +239,7 @@ public final class SiteRun {
             return new Member(
                     name,
                     mirror.clusterId(),
-                    mirror.consistent(),
+                    consistent,
                     result.exitCode(),
                     result,
                     null,
@@ -265,6 +262,12 @@ public final class SiteRun {
                     drilled && unchanged ? endDrill(name) : null,
                     null);
         }
+    }
+
+    /** A mirror that is empty, or that another command has stopped, has nothing left to tear. A plain failover only confirms it. */
+    private static boolean needsRecoveryPoint(StateView view, String mirror) {
+        ConsistentPlan.Selection topics = new ConsistentPlan(mirror, ALL).select(view);
+        return !topics.running().isEmpty() || !topics.rewound().isEmpty();
     }
 
     private void noteOnce(String line) {
