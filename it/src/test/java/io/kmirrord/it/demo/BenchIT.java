@@ -58,6 +58,19 @@ final class BenchIT {
         requireRow(row, "--only=" + name, "--case=" + selected);
     }
 
+    /** Listing the 250,000 producers of the larger case would take 9 MB. */
+    @Test
+    void theReadinessReportListsNoProducers() throws Exception {
+        String row = "readiness: read by the daemon, MB";
+        requireRow(row, "--only=growth", "--case=readiness");
+        assertThat(new ObjectMapper()
+                        .readTree(dir.resolve("bench.json").toFile())
+                        .path("samples"))
+                .filteredOn(sample -> sample.path("row").asText().startsWith(row))
+                .hasSize(2)
+                .allMatch(sample -> sample.path("value").asDouble() < 4);
+    }
+
     private void requireRow(String row, String... selection) {
         Stream<String> small = Stream.of("bench", "--rounds=1", "--scale=0.05", "--json=" + dir.resolve("bench.json"));
         Console bench = Console.run(Stream.concat(small, Stream.of(selection)).toArray(String[]::new));

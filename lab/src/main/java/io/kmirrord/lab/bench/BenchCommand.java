@@ -34,7 +34,8 @@ import picocli.CommandLine.Option;
 public final class BenchCommand implements Callable<Integer> {
     private static final long FULL_MEGABYTES = 2_000;
     private static final Duration IDLE_LIMIT = Duration.ofMinutes(5);
-    private static final List<String> WITH_CASES = List.of(SteadyCost.NAME, CatchUp.NAME, Truncations.NAME);
+    private static final List<String> WITH_CASES =
+            List.of(SteadyCost.NAME, CatchUp.NAME, Truncations.NAME, Growth.NAME);
 
     private final Console console;
 
@@ -61,7 +62,8 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--case",
             paramLabel = "TEXT",
-            description = "With --only steady, catch-up or truncations, run only the cases whose name contains TEXT.")
+            description =
+                    "With --only steady, catch-up, truncations or growth, run only the cases whose name contains TEXT.")
     private String cases = "";
 
     @Option(

@@ -29,6 +29,7 @@ final class Benchmarks {
         all.add(new FailbackTime());
         all.add(new FailbackBytes());
         all.add(new Truncations());
+        all.add(new Growth());
         all.add(new RpoCost());
         return all;
     }

@@ -38,9 +38,13 @@ record ClusterPair(Run run, Cleanup cleanup, Path dir) {
 
     /** Starts a cluster, by default of one broker, but not yet its daemons. */
     Side start(String name, UnaryOperator<KafkaClusterBuilder> settings) {
+        return start(name, List.of("-Xmx512m"), settings);
+    }
+
+    Side start(String name, List<String> daemonJvmOptions, UnaryOperator<KafkaClusterBuilder> settings) {
         BridgedCluster started = BridgedCluster.start(
                 settings.apply(Testbed.plainBuilder(name, dir, cleanup)),
-                List.of("-Xmx512m"),
+                daemonJvmOptions,
                 dir.resolve(name + "-mirroring"),
                 cleanup);
         Admin admin = started.cluster().admin();

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The context of a benchmark while it measures. Thread-safe. */
 final class Run {
@@ -39,7 +40,7 @@ final class Run {
      * @param rounds replaces each benchmark's own number, and its time budget
      * @param scale multiplies sizes
      * @param megabytes of a topic to catch up with, before scaling
-     * @param cases part of the name of each case to run
+     * @param cases part of the name of each case to run; {@code |} separates alternatives
      */
     record Size(OptionalInt rounds, double scale, long megabytes, String cases) {}
 
@@ -106,7 +107,7 @@ final class Run {
      */
     <T> List<T> selected(List<T> cases, Function<T, String> name) {
         List<T> selected = cases.stream()
-                .filter(each -> name.apply(each).contains(size.cases()))
+                .filter(each -> Stream.of(size.cases().split("\\|", -1)).anyMatch(name.apply(each)::contains))
                 .toList();
         if (selected.isEmpty()) {
             throw new IllegalArgumentException(

@@ -43,6 +43,15 @@ final class Usage {
         }
     }
 
+    /** Returns the bytes that a process has read from files and sockets, including {@code sendfile} but not Netty's {@code recv}. */
+    static double bytesRead(long pid) {
+        try {
+            return Double.parseDouble(Files.readAllLines(file(pid, "io")).get(0).replace("rchar: ", ""));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the I/O counters of process " + pid, e);
+        }
+    }
+
     static Path file(long pid, String name) {
         return Path.of("/proc", Long.toString(pid), name);
     }
