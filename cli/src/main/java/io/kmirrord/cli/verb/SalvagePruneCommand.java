@@ -14,7 +14,6 @@ import io.kmirrord.cli.report.PruneReport;
 import io.kmirrord.cli.report.PruneReport.Result;
 import io.kmirrord.cli.report.PruneReport.Row;
 import io.kmirrord.cli.request.Parameter;
-import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.PruneOutcome;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -141,8 +140,9 @@ final class SalvagePruneCommand extends MirrorVerb {
 
     /** A salvage that the outcome does not name was deleted only if the outcome names every failure. */
     private Answer answer(RecordValue.Outcome outcome) {
-        Map<String, String> problems = PruneOutcome.of(outcome.details()).problems();
-        if (outcome.details().containsKey(RecordSize.OMITTED)) {
+        PruneOutcome response = PruneOutcome.of(outcome.details());
+        Map<String, String> problems = response.problems();
+        if (response.isShortened()) {
             return new Answer(
                     Result.NO_ANSWER,
                     problems,

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Invariant I27 on three replicas, of which one is absent when the drill ends. */
+/** A drill on three replicas, of which one is absent when the drill ends. */
 @Tag("failback")
 final class LargeLogDrillIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);

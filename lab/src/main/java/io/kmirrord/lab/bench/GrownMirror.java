@@ -22,7 +22,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** A mirror of {@link Growth}, whose one topic has its name. It has a replica on every broker of the destination. Not thread-safe. */
 record GrownMirror(ClusterPair pair, Side source, Side destination, String name, int partitions) {
-    /** What a step took. The bytes are those of {@link Usage#bytesRead}. */
+    /** The cost of a step. The bytes are those of {@link Usage#bytesRead}. */
     record Cost(double seconds, double daemonBytes, double brokerBytes, double sourceBytes) {}
 
     /** A change of a partition's files. */

@@ -14,6 +14,9 @@ import java.util.OptionalLong;
 public record PruneOutcome(OptionalLong bytes, Map<String, String> problems) {
     private static final String BYTES = "bytes";
 
+    /** The key that {@code RecordSize} adds; this package cannot import the codec. */
+    private static final String OMITTED = "details omitted";
+
     public PruneOutcome {
         problems = Map.copyOf(problems);
     }
@@ -22,6 +25,11 @@ public record PruneOutcome(OptionalLong bytes, Map<String, String> problems) {
     public static PruneOutcome of(Map<String, String> details) {
         Map<String, String> problems = new HashMap<>(details);
         return new PruneOutcome(StoredNumber.parse(problems.remove(BYTES)), problems);
+    }
+
+    /** Returns whether the response was too large, so that it does not name every failure. */
+    public boolean isShortened() {
+        return problems.containsKey(OMITTED);
     }
 
     /** Returns the stored form. */

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the bridge reads of a log with many batches, producers or leader epochs. */
+/** The bridge's reads of a log with many batches, producers or leader epochs. */
 final class LongHistoryTest {
     private static final int STOP_EPOCH = 1 << 20;
 
