@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -38,11 +39,17 @@ record LogFiles(Path dir) {
 
     /** Writes batches of one record, from a number of idempotent producers in turn. */
     void records(int count, int valueBytes, int producers) throws IOException {
-        SimpleRecord record = new SimpleRecord(NOW_MS, new byte[valueBytes]);
+        byte[] value = new byte[valueBytes];
         segment(
                 count,
                 at -> MemoryRecords.withIdempotentRecords(
-                        at, Compression.NONE, FIRST_PRODUCER + at % producers, (short) 0, at / producers, 0, record));
+                        at,
+                        Compression.NONE,
+                        FIRST_PRODUCER + at % producers,
+                        (short) 0,
+                        at / producers,
+                        0,
+                        new SimpleRecord(timeOf(at), value)));
     }
 
     /** Writes distinct keys, and then those of the second batch again. If {@code compacted}, that batch is left out. */
@@ -64,19 +71,30 @@ record LogFiles(Path dir) {
     }
 
     void abortedTransactions(int count) throws IOException {
-        SimpleRecord record = new SimpleRecord(NOW_MS, new byte[1]);
+
         segment(
                 2 * count,
                 at -> at % 2 == 0
                         ? MemoryRecords.withTransactionalRecords(
-                                at, Compression.NONE, FIRST_PRODUCER, (short) 0, at / 2, 0, record)
+                                at,
+                                Compression.NONE,
+                                FIRST_PRODUCER,
+                                (short) 0,
+                                at / 2,
+                                0,
+                                new SimpleRecord(timeOf(at), new byte[1]))
                         : MemoryRecords.withEndTransactionMarker(
                                 at,
-                                NOW_MS,
+                                timeOf(at),
                                 0,
                                 FIRST_PRODUCER,
                                 (short) 0,
                                 new EndTransactionMarker(ControlRecordType.ABORT, 0)));
+    }
+
+    /** Rises, as in a real log: a truncation scans a segment from the first batch with its highest timestamp. */
+    private static long timeOf(int batch) {
+        return NOW_MS - Duration.ofHours(1).toMillis() + batch;
     }
 
     private void segment(int batches, IntFunction<MemoryRecords> batch) throws IOException {
