@@ -7,6 +7,7 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.statemachine.view.RecordValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -105,6 +106,13 @@ public record CutDetails(int cuts, long records, long bytes, Map<String, String>
         details.put(BYTES, Long.toString(bytes));
         topics.forEach((topic, text) -> details.put(TOPIC + topic, text));
         return details;
+    }
+
+    /** Returns whether the stored form of {@link #details} names the truncation of a salvage. */
+    public static boolean includes(Map<String, String> stored, RecordValue.Salvage salvage) {
+        return List.of(stored.getOrDefault(TOPIC + salvage.topic(), "").split(",", -1))
+                .contains(salvage.partition() + ":" + salvage.reason() + " " + salvage.fromOffset() + ".."
+                        + salvage.endOffset() + " " + salvage.records() + "/" + salvage.bytes());
     }
 
     /** Returns one line for operators. */

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.jspecify.annotations.Nullable;
 
 /** Decides which records of a salvage to replay. A transaction's outcome follows its records, so this takes a pass of its own. Not thread-safe. */
 final class LostRecords {
@@ -51,6 +52,7 @@ final class LostRecords {
     private final Span replayable = new Span();
     private final List<ReplayReport.Transaction> reported = new ArrayList<>();
     private long start = -1;
+    private @Nullable RecordBatch firstBatch;
     private long aborted;
     private long mirrored;
     private boolean hasMark;
@@ -94,6 +96,7 @@ final class LostRecords {
             }
             return;
         }
+        firstBatch = firstBatch == null ? batch : firstBatch;
         Span span = batch.isTransactional() ? transaction(batch.producerId(), batch.baseSequence()) : replayable;
         span.first = Math.min(span.first, batch.baseOffset());
         span.last = batch.lastOffset();
@@ -199,6 +202,11 @@ final class LostRecords {
                         });
                     }
                 });
+    }
+
+    /** Returns the first lost data batch, which exists if there is anything to replay. */
+    RecordBatch firstBatch() {
+        return Objects.requireNonNull(firstBatch);
     }
 
     long count() {

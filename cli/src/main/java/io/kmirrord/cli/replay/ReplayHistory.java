@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.replay;
 
+import io.kmirrord.cli.facts.Salvages;
+import io.kmirrord.cli.plan.CutDetails;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The entries of a mirror's history that concern a replay. Immutable.
@@ -22,6 +27,7 @@ record ReplayHistory(Map<Long, TopicPatterns> failbacks, Set<Long> drillEnds, Se
     /** Every release stores a failback and the end of a drill as a start, and names the command only in the outcome's summary. */
     static ReplayHistory of(StateView view, String mirror, String verb) {
         ReplayHistory history = new ReplayHistory(new HashMap<>(), new HashSet<>(), new HashSet<>());
+        Collection<RecordValue.Salvage> salvages = Salvages.of(view, mirror).values();
         view.operations(mirror).forEach((key, operation) -> {
             if (view.get(new RecordKey.OperationOutcome(mirror, key.operationId()))
                             .orElse(null)
@@ -29,13 +35,26 @@ record ReplayHistory(Map<Long, TopicPatterns> failbacks, Set<Long> drillEnds, Se
                 if (operation.verb().equals(verb)) {
                     history.replayed.addAll(outcome.details().keySet());
                 } else if (outcome.message().startsWith("failback " + mirror + ":")) {
-                    history.failbacks.put(operation.atMs(), Patterns.parse(operation.topics()));
+                    Set<Long> generations = generations(operation, outcome, salvages);
+                    // A run that continues several earlier ones supersedes none of them.
+                    TopicPatterns topics = Patterns.parse(generations.size() == 1 ? operation.topics() : List.of());
+                    generations.forEach(generation -> history.failbacks.putIfAbsent(generation, topics));
                 } else if (outcome.message().startsWith("end-drill " + mirror + ":")) {
-                    history.drillEnds.add(operation.atMs());
+                    history.drillEnds.addAll(generations(operation, outcome, salvages));
                 }
             }
         });
         return history;
+    }
+
+    /** A generation is the time of its start, unless a clock was behind or the start was repeated. The recorded truncations show that. */
+    static Set<Long> generations(
+            RecordValue.Operation operation, RecordValue.Outcome outcome, Collection<RecordValue.Salvage> salvages) {
+        Set<Long> named = salvages.stream()
+                .filter(salvage -> CutDetails.includes(outcome.details(), salvage))
+                .map(RecordValue.Salvage::generation)
+                .collect(Collectors.toSet());
+        return named.isEmpty() ? Set.of(operation.atMs()) : named;
     }
 
     boolean hasLaterFailback(RecordValue.Salvage salvage) {

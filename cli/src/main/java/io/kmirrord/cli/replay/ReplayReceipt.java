@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ final class ReplayReceipt implements AutoCloseable {
     /**
      * One line. It keeps the evidence, so that every run selects the same records. Component names are stored.
      *
+     * @param chosen the operator chose the range
      * @param targetOffset the target's log end offset before the first record was sent
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -44,9 +46,15 @@ final class ReplayReceipt implements AutoCloseable {
             String target,
             String targetId,
             long targetOffset,
-            boolean done) {
+            boolean done,
+            boolean chosen) {
+        boolean appliesTo(Optional<Long> fromOffset) {
+            return fromOffset.map(from -> from == range.from()).orElse(!chosen);
+        }
+
         Line completed() {
-            return new Line(crc32c, toOriginal, range, stop, records, cluster, target, targetId, targetOffset, true);
+            return new Line(
+                    crc32c, toOriginal, range, stop, records, cluster, target, targetId, targetOffset, true, chosen);
         }
     }
 

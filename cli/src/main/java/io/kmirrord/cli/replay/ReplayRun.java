@@ -63,7 +63,10 @@ public record ReplayRun(
         Predicate<String> wanted = topic -> ids.isEmpty() && (topics.isEmpty() || topics.matches(topic));
         ClusterRoles ofPeer = peer.map(name -> rolesOfPeer(local, name)).orElse(ClusterRoles.NONE);
         MissingSalvages missing = call.waiter(local, LISTING, "nothing was replayed")
-                .until(() -> local.read(view -> MissingSalvages.of(view, mirror, wanted)), MissingSalvages::isEmpty);
+                .until(
+                        () -> local.read(view ->
+                                MissingSalvages.of(view, mirror, wanted, ReplayHistory.of(view, mirror, verb()))),
+                        MissingSalvages::isEmpty);
         Map<String, RecordValue.Salvage> salvages = local.read(view -> Salvages.of(view, mirror));
         salvages.values().removeIf(salvage -> !wanted.test(salvage.topic()));
         ReplayHistory history = local.read(view -> ReplayHistory.of(view, mirror, verb()));
@@ -78,10 +81,7 @@ public record ReplayRun(
         List<ReplayReport.Row> rows = replay(local, selection, selected, transactions);
         selected.forEach(one -> salvages.remove(one.id()));
         List<String> notes = new ArrayList<>();
-        if (!missing.unlisted().isEmpty()) {
-            notes.add("the salvages of " + Texts.some(missing.unlisted())
-                    + " are not listed: they were pruned, or their daemon is down");
-        }
+
         List<String> unmatched =
                 topics.unmatchedBy(rows.stream().map(ReplayReport.Row::topic).toList());
         if (!unmatched.isEmpty()) {
@@ -93,6 +93,7 @@ public record ReplayRun(
                 rows,
                 transactions,
                 List.copyOf(missing.pending()),
+                List.copyOf(missing.unlisted()),
                 List.copyOf(salvages.keySet()),
                 notes);
         record(local, history, report);

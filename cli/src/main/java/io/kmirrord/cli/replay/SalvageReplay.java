@@ -79,9 +79,7 @@ final class SalvageReplay {
     private void replay(ReplayReceipt receipt, Supplier<Active> active) throws IOException {
         List<ReplayReceipt.Line> lines = receipt.lockAndRead().stream()
                 .filter(line -> line.crc32c() == salvage.crc32c())
-                .filter(line -> run.fromOffset()
-                        .map(from -> from == line.range().from())
-                        .orElse(true))
+                .filter(line -> line.appliesTo(run.fromOffset()))
                 .toList();
         LostRange range = lines.stream()
                 .findFirst()
@@ -108,14 +106,30 @@ final class SalvageReplay {
             clusterName = before.get().cluster();
             targetName = before.get().target();
         } else if (lost.count() > 0) {
+            requireTruncated(active.get(), lost);
             deliver(receipt, before, active.get(), lost, range, stop);
         }
     }
 
-    private AbortedAtStop abortedAtStop(Active active, LostRange range) {
+    private Optional<TargetTopic> original(Active active) {
         return active.cluster()
                 .topic(active.topic())
-                .filter(topic -> topic.hasId(salvage.topicId()) && salvage.partition() < topic.partitions())
+                .filter(topic -> topic.hasId(salvage.topicId()) && salvage.partition() < topic.partitions());
+    }
+
+    /** A stop can cancel a truncation after its salvage was written. */
+    private void requireTruncated(Active active, LostRecords lost) {
+        TopicPartition partition = new TopicPartition(active.topic(), salvage.partition());
+        if (original(active).isPresent() && active.cluster().has(partition, lost.firstBatch())) {
+            throw new ReplayException(
+                    partition + " on " + active.cluster().name() + " still has its batch at offset "
+                            + lost.firstBatch().baseOffset()
+                            + ", as after a cancelled truncation; if only later records are missing, pass its ID with --from-offset");
+        }
+    }
+
+    private AbortedAtStop abortedAtStop(Active active, LostRange range) {
+        return original(active)
                 .map(topic -> active.cluster()
                         .abortedAt(
                                 new TopicPartition(active.topic(), salvage.partition()),
@@ -178,7 +192,8 @@ final class SalvageReplay {
                 target.topic(),
                 topic.description().topicId().toString(),
                 before.map(ReplayReceipt.Line::targetOffset).orElse(end),
-                false);
+                false,
+                run.fromOffset().isPresent());
         receipt.append(line);
         delivery.send(lost, topic, originCluster, replayed);
         receipt.append(line.completed());

@@ -48,6 +48,7 @@ import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.ListOffsetsResponse;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * The operator's connection to the active cluster. It sends its own fetches, because a consumer shows neither the aborted transactions
@@ -155,6 +156,24 @@ final class TargetCluster implements AutoCloseable {
             Errors.forCode(response.errorCode()).maybeThrow();
             return response.offset();
         });
+    }
+
+    /** Returns whether the log has the same batch at the same offset. */
+    boolean has(TopicPartition partition, RecordBatch batch) {
+        try {
+            RecordBatch found = Utils.toList(FetchResponse.recordsOrFail(retrying(
+                                    () -> fetch(partition, batch.baseOffset(), IsolationLevel.READ_UNCOMMITTED, 1)))
+                            .batches())
+                    .stream()
+                    .findFirst()
+                    .orElse(null);
+            return found != null
+                    && found.baseOffset() == batch.baseOffset()
+                    && found.partitionLeaderEpoch() == batch.partitionLeaderEpoch()
+                    && found.checksum() == batch.checksum();
+        } catch (OffsetOutOfRangeException e) {
+            return false;
+        }
     }
 
     /** Returns the aborted transactions that span an offset. */

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param replayed the records that this run delivered, or would deliver
  * @param pendingPartitions their truncation is unfinished, so they may have no salvage yet
+ * @param unlistedPartitions they were truncated, but their salvage is neither listed nor recorded as replayed
  * @param otherSalvages ids of those that do not belong to their topic's last failback
  */
 public record ReplayReport(
@@ -26,6 +27,7 @@ public record ReplayReport(
         List<Transaction> transactions,
         List<String> remainingHosts,
         List<String> pendingPartitions,
+        List<String> unlistedPartitions,
         List<String> otherSalvages,
         List<String> notes)
         implements Report {
@@ -112,6 +114,7 @@ public record ReplayReport(
             List<Row> rows,
             List<Transaction> transactions,
             List<String> pending,
+            List<String> unlisted,
             List<String> others,
             List<String> notes) {
         List<String> hosts = rows.stream()
@@ -128,6 +131,7 @@ public record ReplayReport(
                 transactions,
                 hosts,
                 pending,
+                unlisted,
                 others,
                 notes);
     }
@@ -138,7 +142,7 @@ public record ReplayReport(
 
     @Override
     public int exitCode() {
-        return failed() == 0 && remainingHosts.isEmpty() && pendingPartitions.isEmpty()
+        return failed() == 0 && remainingHosts.isEmpty() && pendingPartitions.isEmpty() && unlistedPartitions.isEmpty()
                 ? ExitCode.OK
                 : ExitCode.PARTIAL;
     }
@@ -192,6 +196,11 @@ public record ReplayReport(
         salvages.stream()
                 .filter(row -> row.problem() != null)
                 .forEach(row -> lines.add("cannot replay " + row.id() + ": " + row.problem()));
+        if (!unlistedPartitions.isEmpty()) {
+            lines.add(
+                    "cannot replay " + Texts.some(unlistedPartitions)
+                            + ": no salvage is listed, because it is damaged or pruned, or its daemon is down; check the daemons and their logs");
+        }
         lines.addAll(notes);
         if (!otherSalvages.isEmpty()) {
             lines.add("left out " + Plural.of(otherSalvages.size(), "salvage")

@@ -176,7 +176,7 @@ final class LostRecordsTest {
     void aReceiptKeepsItsFormatAndSurvivesAnUnfinishedLine() throws IOException {
         Files.writeString(Path.of(saved().path() + ".replayed"), """
                 {"crc32c":7,"toOriginal":false,"range":{"from":3,"lme":0,"stopEpoch":9},"stop":{"firstOffsets":{"1":2},"complete":true},\
-                "records":4,"cluster":"east","target":"t","targetId":"i","targetOffset":5,"done":false}
+                "records":4,"cluster":"east","target":"t","targetId":"i","targetOffset":5,"done":false,"chosen":true}
                 {"crc""");
         ReplayReceipt.Line line = new ReplayReceipt.Line(
                 7,
@@ -188,7 +188,10 @@ final class LostRecordsTest {
                 "t",
                 "i",
                 5,
-                false);
+                false,
+                true);
+        assertThat(line.appliesTo(Optional.of(3L))).isTrue();
+        assertThat(line.appliesTo(Optional.empty())).isFalse();
         try (ReplayReceipt receipt = new ReplayReceipt(saved(), false)) {
             assertThat(receipt.lockAndRead()).containsExactly(line);
             receipt.append(line.completed());

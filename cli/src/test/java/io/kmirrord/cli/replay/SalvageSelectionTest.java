@@ -61,6 +61,16 @@ final class SalvageSelectionTest {
     }
 
     @Test
+    void theRecordedTruncationsGiveAGenerationThatIsNotTheTimeOfItsCommand() {
+        RecordValue.Operation start = new RecordValue.Operation("start", List.of("orders"), "ada", "host", "1", 250);
+        RecordValue.Outcome outcome =
+                new RecordValue.Outcome(true, "", -1, 251, Map.of("cut.orders", "0:FULL_COPY 0..60 1/1"));
+
+        assertThat(ReplayHistory.generations(start, outcome, SALVAGES.values())).containsExactly(200L);
+        assertThat(ReplayHistory.generations(start, outcome, List.of())).containsExactly(250L);
+    }
+
+    @Test
     void withoutAHistoryThePeersStopTellsAFailbackFromDrills() {
         List<SelectedSalvage> selected = selection(FAILOVER).ofLastFailback(SALVAGES);
 

@@ -263,6 +263,11 @@ final class SalvageReplayIT {
         assertThat(run(ExitCode.OK, "--cluster east salvage replay west --peer west")
                         .out())
                 .contains("found no salvage of a failback", "left out 1 salvage");
+
+        run(ExitCode.OK, "--cluster west salvage prune east --older-than 1ms");
+        assertThat(replay(ExitCode.PARTIAL, "late,table").path("unlistedPartitions"))
+                .map(JsonNode::asText)
+                .containsExactly("table-0");
     }
 
     private static Console run(int exitCode, String line) {
