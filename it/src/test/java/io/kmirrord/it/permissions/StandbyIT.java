@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.DaemonPages;
+import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.testkit.junit.Clusters;
@@ -22,6 +23,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.BeforeAll;
@@ -113,6 +115,30 @@ final class StandbyIT {
                 .contains("needs WRITE on the transactional ids")
                 .doesNotContain("longer --timeout");
         standby.failsOver(topic);
+    }
+
+    @Test
+    void offsetsThatTheDaemonMayNotCommitRuleOutReady() {
+        String topic = standby.newTopic();
+        List<AclBinding> right = SilentFault.rights().stream()
+                .filter(acl -> acl.pattern().resourceType() == ResourceType.GROUP
+                        && acl.entry().operation() == AclOperation.READ)
+                .toList();
+        standby.acls(false, right);
+        try {
+            standby.commit("late", topic);
+            Standby.soon()
+                    .untilAsserted(
+                            () -> assertThat(standby.run("check west").out()).contains("Not ready for a disaster"));
+            assertThat(standby.run("describe west --all").out()).containsIgnoringWhitespaces("Read on the group");
+        } finally {
+            standby.acls(true, right);
+        }
+        standby.awaitReady();
+        standby.failsOver(topic);
+        try (Places groups = new Places(standby.site.cluster())) {
+            assertThat(groups.offset("late", new TopicPartition(topic, 0))).isGreaterThanOrEqualTo(10);
+        }
     }
 
     @Test

@@ -303,7 +303,8 @@ public final class AdminGroups implements ClusterGroups {
                 denied.add(group);
                 why.put(
                         group,
-                        reported + "; grant Describe on the group to the principal that reads it on that cluster");
+                        reported
+                                + "; the mirror needs Describe on the group on the source, and Read on the group on the destination");
             } else if (!(problem instanceof GroupIdNotFoundException)) {
                 why.put(group, reported);
             }
