@@ -25,8 +25,10 @@ import java.util.stream.Stream;
 record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
     private static final int REJECTED = 3;
 
+    private static final int TIMED_OUT = 6;
     private static final int PARTIAL_SUCCESS = 7;
     private static final int NOT_MOVED = 8;
+    private static final String SHORT_TIMEOUT = "15s";
 
     /** Each topic can block a move twice: with a finding, and with what remains after that was accepted. */
     private static final int ATTEMPTS = 2 * AdminStep.TOPICS + 1;
@@ -52,7 +54,7 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         Map<String, TopicRules> before = TopicRules.of(flow.active().cluster());
         Prediction prediction = Prediction.before(flow.operator(), "failover");
         Console result = flow.operator().run("failover", "--yes", "-o", "json");
-        check(prediction, result);
+        check(prediction, result, List.of());
         faults.repair();
         if (!hasMoved("failover", result)) {
             return false;
@@ -88,7 +90,7 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
                     "--confirm-loss",
                     plan.path("details").path("records to truncate").asText("0")));
             Console attempt = flow.operator().run("failback", words(options, overrides));
-            check(prediction, attempt);
+            check(prediction, attempt, overrides);
             return attempt;
         });
         new Audit(flow).activeIsIntact("failback", before);
@@ -159,7 +161,7 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
             int changes = pending.size();
             Console attempt = flow.operator().runWith(administrator, command, words(options, overrides));
             if (pending.size() == changes) {
-                check(prediction, attempt);
+                check(prediction, attempt, overrides);
             }
             progressed.append(attempt.err());
             if (isBlocked(attempt) && progressed.indexOf(Moves.COMMITTED) < 0) {
@@ -179,9 +181,9 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         return Optional.of(result);
     }
 
-    /** A log cleaner can run between the plan and the move. */
-    private void check(Prediction prediction, Console move) {
-        if (move.exitCode() != 0) {
+    /** A log cleaner can run between the plan and the move. A short timeout shows no obstacle; the move is repeated with a long one. */
+    private void check(Prediction prediction, Console move, List<String> options) {
+        if (move.exitCode() != 0 && !(move.exitCode() == TIMED_OUT && options.contains(SHORT_TIMEOUT))) {
             List<String> obstacles = new ArrayList<>(causes(move));
             obstacles.removeAll(compactedBeyondTheFailover(Operator.json(move)));
             prediction.checkTopics(obstacles);
@@ -203,7 +205,7 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         boolean committed = false;
         for (int attempt = 1; ; attempt++) {
             List<String> options =
-                    new ArrayList<>(List.of("--yes", "-o", "json", "--timeout", patient ? "90s" : "15s"));
+                    new ArrayList<>(List.of("--yes", "-o", "json", "--timeout", patient ? "90s" : SHORT_TIMEOUT));
             if (!accepted.isEmpty()) {
                 options.addAll(List.of("--accept", String.join(",", accepted)));
             }
