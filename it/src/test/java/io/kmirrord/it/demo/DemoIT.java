@@ -56,6 +56,7 @@ final class DemoIT {
         assertThat(bytes.values()).allMatch(sum -> sum > 0);
         JsonNode story = json.path("story");
         assertThat(story.path("salvaged").asLong()).as(story.toString()).isEqualTo(12);
+        assertThat(story.path("recovered").asLong()).isEqualTo(12);
         assertThat(story.path("onBothClusters").asLong())
                 .isGreaterThan(1_500)
                 .isEqualTo(story.path("acknowledged").asLong() - 12);

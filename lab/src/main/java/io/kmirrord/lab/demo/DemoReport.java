@@ -42,7 +42,7 @@ record DemoReport(
     }
 
     boolean succeeded() {
-        return equal && (story == null || story.lost() == 0);
+        return equal && (story == null || (story.lost() == 0 && story.recovered() == story.salvaged()));
     }
 
     String print(OutputFormat format) {

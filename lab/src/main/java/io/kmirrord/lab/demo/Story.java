@@ -34,7 +34,7 @@ import org.apache.kafka.common.record.internal.FileRecords;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.utils.Utils;
 
-/** Takes one topic through a disaster and back: failover, failback and switchover. Not thread-safe. */
+/** Takes one topic through a disaster and back: failover, failback, switchover and replay. Not thread-safe. */
 final class Story {
     private static final String TOPIC = "demo-orders";
     private static final int PARTITIONS = 3;
@@ -62,7 +62,7 @@ final class Story {
         Duration pause = switchOver();
         List<String> active = read(site.source());
         Poll.until(timeout, () -> read(site.destination()).size() >= active.size());
-        return Accounts.of(acknowledged, salvaged(), List.of(active, read(site.destination())), pause);
+        return Accounts.of(acknowledged, salvaged(), recover(), List.of(active, read(site.destination())), pause);
     }
 
     private void mirror() {
@@ -113,6 +113,12 @@ final class Story {
         }
     }
 
+    private List<String> recover() {
+        note("recovering the unreplicated records into " + TOPIC + ".recovered");
+        clusters.run(progress, "--cluster source salvage replay destination --peer destination --topics " + TOPIC);
+        return read(site.source(), TOPIC + ".recovered");
+    }
+
     private void onDestination(String command, String options) {
         clusters.run(
                 progress,
@@ -128,8 +134,12 @@ final class Story {
     }
 
     private List<String> read(KafkaCluster cluster) {
+        return read(cluster, TOPIC);
+    }
+
+    private List<String> read(KafkaCluster cluster, String topic) {
         List<TopicPartition> partitions = IntStream.range(0, PARTITIONS)
-                .mapToObj(number -> new TopicPartition(TOPIC, number))
+                .mapToObj(number -> new TopicPartition(topic, number))
                 .toList();
         List<String> values = new ArrayList<>();
         Map<String, Object> settings = new HashMap<>(site.application(cluster));
@@ -145,7 +155,7 @@ final class Story {
                 return ends.entrySet().stream().allMatch(end -> consumer.position(end.getKey()) >= end.getValue());
             });
             if (!whole) {
-                throw new CliException(ExitCode.TIMEOUT, "cannot read " + TOPIC + " on the " + cluster.name());
+                throw new CliException(ExitCode.TIMEOUT, "cannot read " + topic + " on the " + cluster.name());
             }
         }
         return values;

@@ -86,7 +86,9 @@ public final class SiteSecurity {
                 to, List.of(DAEMONS, OPERATOR, VIEWER, APPLICATION), rights("destination-rights.txt", topics));
         profile(PROFILE, from, topics);
         if (reversible) {
-            source.admit(from, List.of(DAEMONS, OPERATOR, VIEWER), rights("destination-rights.txt", topics));
+            List<AclBinding> reversed = new ArrayList<>(rights("destination-rights.txt", topics));
+            reversed.addAll(rights("replay-rights.txt", topics));
+            source.admit(from, List.of(DAEMONS, OPERATOR, VIEWER), reversed);
             destination.admit(to, List.of(MIRROR), rights("source-rights.txt", topics));
             profile(to.name(), to, topics);
             file(source, from, OPERATOR, "mirrorctl, all commands");

@@ -74,11 +74,12 @@ final class DemoReportTest {
         Accounts accounts = Accounts.of(
                 Set.of("kept", "twice", "saved", "half", "gone"),
                 Set.of("saved"),
+                List.of("saved"),
                 List.of(List.of("kept", "twice", "twice", "half"), List.of("kept", "twice")),
                 Duration.ofMillis(1_250));
         DemoReport report = new DemoReport(true, "4.4.0", "4.4.0", 1, 1, List.of(), accounts);
 
-        assertThat(accounts).isEqualTo(new Accounts(5, 2, 1, 2, 1, 1_250));
+        assertThat(accounts).isEqualTo(new Accounts(5, 2, 1, 1, 2, 1, 1_250));
         assertThat(report.succeeded()).isFalse();
         assertThat(report.print(OutputFormat.TABLE)).contains("1 were salvaged and 2 are lost; 1 duplicate.");
     }
