@@ -315,6 +315,14 @@ final class ReadinessCommandTest {
     }
 
     @Test
+    void aDaemonThatMayNotReadTheSourceRulesOutReadyToo() {
+        problems.put("read", new SourceProblem("not authorized", "grant READ").stored());
+        assertThat(check(ExitCode.PARTIAL, ExitCode.PARTIAL))
+                .contains("Not ready for a disaster")
+                .doesNotContain("Ready for a disaster");
+    }
+
+    @Test
     void aNewFaultFailsTheCheckAndALastingOneIsAFinding() throws IOException {
         faults.add(new Rehearsal.Fault("DIRECTORY_UNUSABLE", "north", "of another mirror", true));
         check(ExitCode.OK, ExitCode.OK);

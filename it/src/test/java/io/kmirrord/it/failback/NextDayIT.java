@@ -50,15 +50,14 @@ final class NextDayIT {
     private static final long RETENTION_MS = 20_000;
     private static final Duration PATIENCE = Duration.ofMinutes(15);
     private static final List<String> TOPICS = List.of("changelog", "plain");
-    private static final long HOUR_MS = 3_600_000;
-    private static final long YESTERDAY_MS = System.currentTimeMillis() - 24 * HOUR_MS;
+    private static final long SEGMENT_MS = 1_800_000;
 
     private static KafkaClusterBuilder cluster() {
         return UnevenSites.cluster().brokers(3).heapMb(768).property("log.cleaner.dedupe.buffer.size", "134217728");
     }
 
-    /** A later hour closes the changelog's segments. */
-    private static void write(Site site, String topic, int hour, IntStream keys, @Nullable String value) {
+    /** A timestamp in the next period closes the changelog's segments. */
+    private static void write(Site site, String topic, int period, IntStream keys, @Nullable String value) {
         Map<String, Object> configs = new HashMap<>(site.cluster().client());
         configs.putAll(Map.of("batch.size", 262_144, "linger.ms", 50));
         Queue<Exception> errors = new ConcurrentLinkedQueue<>();
@@ -67,7 +66,11 @@ final class NextDayIT {
             keys.forEach(key -> {
                 Future<?> unused = producer.send(
                         new ProducerRecord<>(
-                                topic, key % PARTITIONS, YESTERDAY_MS + hour * HOUR_MS, Integer.toString(key), value),
+                                topic,
+                                key % PARTITIONS,
+                                System.currentTimeMillis() + period * SEGMENT_MS,
+                                Integer.toString(key),
+                                value),
                         (sent, error) -> Optional.ofNullable(error).ifPresent(errors::add));
             });
         }
@@ -94,12 +97,12 @@ final class NextDayIT {
     }
 
     /** Closes the segments with one more record each, and waits until every replica's cleaner has passed them. */
-    private static void clean(Site site, int hour) {
+    private static void clean(Site site, int period) {
         List<String> checkpoints = logs("changelog").stream()
                 .map(log -> "changelog " + log.partition() + " "
                         + site.offsets().require(log).highWatermark())
                 .toList();
-        write(site, "changelog", hour, IntStream.range(0, PARTITIONS), "closes");
+        write(site, "changelog", period, IntStream.range(0, PARTITIONS), "closes");
         for (KafkaNode broker : site.cluster().brokers()) {
             await(() -> assertThat(Files.readAllLines(broker.logDirs().get(0).resolve("cleaner-offset-checkpoint")))
                     .containsAll(checkpoints));
@@ -124,6 +127,7 @@ final class NextDayIT {
     void followingThePrintedAdviceFetchesOnlyTheDifference() throws Exception {
         UnevenSites sites = UnevenSites.start(CLUSTERS, cluster(), cluster());
         Map<String, String> compacted = new HashMap<>(UnevenSites.COMPACTED);
+        compacted.put("segment.ms", Long.toString(SEGMENT_MS));
         compacted.put("delete.retention.ms", Long.toString(RETENTION_MS));
         Records.create(sites.west().cluster(), new NewTopic("changelog", PARTITIONS, (short) 3).configs(compacted));
         Records.create(sites.west().cluster(), "plain", PARTITIONS, 3);

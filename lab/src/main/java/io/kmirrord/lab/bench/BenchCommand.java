@@ -63,7 +63,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--case",
             paramLabel = "TEXT",
             description =
-                    "With --only steady, catch-up, truncations or growth, run only the cases whose name contains TEXT.")
+                    "With --only steady, catch-up, truncations, idle or growth, run only the cases whose name contains TEXT.")
     private String cases = "";
 
     @Option(
