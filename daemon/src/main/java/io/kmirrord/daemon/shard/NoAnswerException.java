@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.shard;
 
+import io.kmirrord.protocol.NoBrokerException;
 import org.jspecify.annotations.Nullable;
 
 /** A call failed, or its answer cannot be used. The message is for operators; the cause is the reason of a call that failed. */
@@ -13,6 +14,16 @@ public final class NoAnswerException extends RuntimeException {
 
     public NoAnswerException(String message, @Nullable Throwable cause) {
         super(message, cause);
+    }
+
+    /** Returns whether a source could not be reached at all. Its watcher logs that, once for all mirrors and their jobs. */
+    public boolean isOutage() {
+        for (Throwable cause = getCause(); cause != null; cause = cause.getCause()) {
+            if (cause instanceof NoBrokerException) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns why the call failed, without what futures wrap around it; this itself if no call failed. */

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Runs tasks one after the other, on a thread of its own, for as long as a lease lasts. Tasks are blocking code; their calls go
@@ -124,8 +125,9 @@ public final class TaskThread implements AutoCloseable {
         Failure before = failures.get(task);
         Failure now = new Failure(before == null ? 1 : before.number() + 1, String.valueOf(problem.getMessage()));
         boolean same = before != null && before.why().equals(now.why());
-        if (!same && problem instanceof NoAnswerException) {
-            LOG.warn("{}: {}: {}; retrying", owner, task.name(), now.why());
+        if (!same && problem instanceof NoAnswerException failure) {
+            LOG.atLevel(failure.isOutage() ? Level.DEBUG : Level.WARN)
+                    .log("{}: {}: {}; retrying", owner, task.name(), now.why());
         } else if (!same) {
             LOG.error("{}: {} failed; this is a bug in kmirrord, please report it", owner, task.name(), problem);
         }

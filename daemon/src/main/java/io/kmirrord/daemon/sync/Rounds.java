@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Rounds of a sync, an interval apart. Reports why one fails when the reason changes. Thread-safe: one at a time; blocks. */
 public final class Rounds {
@@ -70,7 +71,7 @@ public final class Rounds {
             lastProblem = "";
             return skipped;
         } catch (NoAnswerException e) {
-            complain(Problems.text(e.reason()));
+            complain(Problems.text(e.reason()), e.isOutage());
             throw e;
         }
     }
@@ -86,9 +87,9 @@ public final class Rounds {
         }
     }
 
-    private void complain(String why) {
+    private void complain(String why, boolean outage) {
         if (!why.equals(lastProblem)) {
-            LOG.warn("{} are not synced; retrying: {}", name, why);
+            LOG.atLevel(outage ? Level.DEBUG : Level.WARN).log("{} are not synced; retrying: {}", name, why);
             lastProblem = why;
             failed.accept(why);
         }

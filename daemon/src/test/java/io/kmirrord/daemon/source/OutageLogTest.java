@@ -3,14 +3,29 @@ package io.kmirrord.daemon.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.protocol.NoBrokerException;
+import io.kmirrord.protocol.WireException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 final class OutageLogTest {
+    @Test
+    void onlyAnOutageIsLeftToTheWatcher() {
+        assertThat(new NoAnswerException(
+                                "groups", new NoBrokerException("no broker responded", null).withMessage("retried"))
+                        .isOutage())
+                .isTrue();
+        assertThat(new NoAnswerException("groups", new WireException(Errors.GROUP_AUTHORIZATION_FAILED, "rejected"))
+                        .isOutage())
+                .isFalse();
+    }
+
     @Test
     void fiftyMirrorsLogOncePerSourceAndMinute() {
         AtomicLong nanos = new AtomicLong();

@@ -3,6 +3,7 @@ package io.kmirrord.protocol.client;
 
 import io.kmirrord.protocol.Endpoint;
 import io.kmirrord.protocol.ErrorCategory;
+import io.kmirrord.protocol.NoBrokerException;
 import io.kmirrord.protocol.Peer;
 import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireConfig;
@@ -177,8 +178,7 @@ final class Links implements AutoCloseable {
                 return failure.withMessage(text);
             }
         }
-        return new WireException(
-                ErrorCategory.RETRY, text, failures.isEmpty() ? null : failures.get(failures.size() - 1));
+        return new NoBrokerException(text, failures.isEmpty() ? null : failures.get(failures.size() - 1));
     }
 
     @Override

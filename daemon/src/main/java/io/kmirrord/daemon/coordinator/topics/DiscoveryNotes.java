@@ -58,7 +58,8 @@ final class DiscoveryNotes {
         for (Skipped one : skipped) {
             String about = one.kind() + " " + one.name() + " " + one.reason();
             now.put(about, one.text());
-            if (!one.text().equals(logged.get(about))) {
+            // The source's watcher logs an outage, once for all mirrors.
+            if (!one.text().equals(logged.get(about)) && !RefusalCode.SOURCE_UNREACHABLE.is(one.reason())) {
                 LOG.warn("mirror {}: {} {}: {}", mirror, one.kind(), one.name(), one.text());
             }
         }
