@@ -42,7 +42,9 @@ enum Area {
             org.apache.kafka.storage.internals.log.ProducerStateManagerTest
             org.apache.kafka.storage.internals.log.TransactionIndexTest
             org.apache.kafka.storage.internals.log.UnifiedLogTest
-            """);
+            """),
+    /** {@link #LOGS} skips this test, because it abandons a thread that can register its own gauges during the next test. */
+    COPY_QUOTA(SuiteMain.ISOLATED);
 
     private final String tests;
 

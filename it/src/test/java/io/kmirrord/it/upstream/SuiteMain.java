@@ -9,9 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.MethodFilter;
 import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -24,6 +26,9 @@ public final class SuiteMain {
         HOOKED,
         FALSIFIED
     }
+
+    /** The test that runs only if it is named, and not with its class. */
+    static final String ISOLATED = "org.apache.kafka.server.log.remote.storage.RemoteLogManagerTest#testCopyQuota";
 
     private SuiteMain() {}
 
@@ -54,6 +59,9 @@ public final class SuiteMain {
                 .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
                 // CPU-bound tests exceed their limits on a busy host. The process has a limit instead.
                 .configurationParameter("junit.jupiter.execution.timeout.mode", "disabled");
+        if (!names.contains(ISOLATED)) {
+            request.filters(MethodFilter.excludeMethodNamePatterns(Pattern.quote(ISOLATED)));
+        }
         for (String name : names) {
             request.selectors(selector(name));
         }
