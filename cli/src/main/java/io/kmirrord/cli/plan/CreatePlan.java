@@ -57,7 +57,9 @@ public record CreatePlan(
         }
         boolean withoutRounds = !DefinitionLimits.olderDaemons(view, nowMs).isEmpty()
                 && known.remove(MirrorSettings.FETCH_INTERVAL) != null;
-        return new CreatePlan(mirror, known, includes, excludes, withoutRounds ? Editions.WITHOUT_ROUNDS : edition);
+        return known.equals(config)
+                ? this
+                : new CreatePlan(mirror, known, includes, excludes, withoutRounds ? Editions.WITHOUT_ROUNDS : edition);
     }
 
     /** Returns the mirror as the daemons are to check it. */
