@@ -35,7 +35,7 @@ public final class BenchCommand implements Callable<Integer> {
     private static final long FULL_MEGABYTES = 2_000;
     private static final Duration IDLE_LIMIT = Duration.ofMinutes(5);
     private static final List<String> WITH_CASES =
-            List.of(SteadyCost.NAME, CatchUp.NAME, Truncations.NAME, Growth.NAME);
+            List.of(SteadyCost.NAME, CatchUp.NAME, Truncations.NAME, Growth.NAME, "idle");
 
     private final Console console;
 
