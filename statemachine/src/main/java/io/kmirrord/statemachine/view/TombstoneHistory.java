@@ -2,7 +2,6 @@
 package io.kmirrord.statemachine.view;
 
 import io.kmirrord.statemachine.settings.Commands;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -120,7 +119,7 @@ public record TombstoneHistory(
         if (value == null || !value.matches("[0-9]{1,19}")) {
             return retentionMs == NEVER ? DEFAULT_MS : retentionMs;
         }
-        return new BigInteger(value).min(BigInteger.valueOf(NEVER)).longValue();
+        return value.length() > 18 ? NEVER : Long.parseLong(value);
     }
 
     /** The cleaner selects a log whose dirty ratio exceeds the minimum, or which has passed its maximum lag. */
