@@ -47,9 +47,9 @@
     <netty.version>4.2.22.Final</netty.version>
     <jackson.version>2.23.1</jackson.version>
     <!-- Newer than those of kafka-clients, because the daemon decompresses a source's batches with them. -->
-    <snappy-java.version>1.1.10.12</snappy-java.version>
-    <lz4-java.version>1.11.4</lz4-java.version>
-    <zstd-jni.version>1.5.7-29</zstd-jni.version>
+    <snappy-java.version>1.1.10.13</snappy-java.version>
+    <lz4-java.version>1.17.1</lz4-java.version>
+    <zstd-jni.version>1.6.0-3</zstd-jni.version>
     <json-schema-validator.version>1.5.1</json-schema-validator.version>
     <re2j.version>1.8</re2j.version>
     <picocli.version>4.7.7</picocli.version>
