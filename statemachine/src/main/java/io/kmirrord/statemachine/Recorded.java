@@ -3,6 +3,8 @@ package io.kmirrord.statemachine;
 
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.PlannedCut;
+import java.util.Collection;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +67,24 @@ public record Recorded(
             return mirroredBelowEpoch > stopEpoch;
         }
         return lme >= stopEpoch || (lme < 0 && lmo > 0 && lmo >= openedAt());
+    }
+
+    /** Returns whether the source, by its position, is replicating this stop or has replicated it. */
+    public boolean isFailedBack(SourcePosition source) {
+        return source instanceof SourcePosition.Loop
+                || source instanceof SourcePosition.ReverseNotStopped
+                || (source instanceof SourcePosition.Known known
+                        && isReplicatedBy(known.lme(), known.lmo(), known.mirroredBelowEpoch()));
+    }
+
+    /** Returns the earliest of these stops' last contacts with the source, in milliseconds of the wall clock; 0 if none is known. */
+    public static long earliestContactMs(Collection<Recorded> stops) {
+        return stops.stream()
+                .flatMap(state -> Stream.ofNullable(state.position()))
+                .mapToLong(Position::contactMs)
+                .filter(time -> time > 0)
+                .min()
+                .orElse(0);
     }
 
     /** Returns whether the last salvage belongs to a truncation that the replicas have not confirmed, and that may not have been made. */

@@ -5,7 +5,7 @@ import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.ChangeReport;
-import io.kmirrord.statemachine.Position;
+import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.TombstoneHistory;
 import java.time.Duration;
@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Tells the operator how long the compacted topics of a failover or drill can still continue with only the difference. Sends no request. */
 final class DeadlineNotice {
@@ -60,12 +59,8 @@ final class DeadlineNotice {
     private static List<Deadline> deadlines(StateView view, MirrorSnapshot after, Set<String> topics) {
         List<Deadline> deadlines = new ArrayList<>();
         for (StateView.DesiredTopic topic : after.topics().values()) {
-            long contactMs = after.statesOf(topic.topicId()).values().stream()
-                    .flatMap(state -> Stream.ofNullable(state.position()))
-                    .mapToLong(Position::contactMs)
-                    .filter(time -> time > 0)
-                    .min()
-                    .orElse(0);
+            long contactMs =
+                    Recorded.earliestContactMs(after.statesOf(topic.topicId()).values());
             TombstoneHistory history = TombstoneHistory.afterStop(view, topic);
             if (after.drilled().contains(topic.topic()) || history.equals(TombstoneHistory.NONE)) {
                 history = TombstoneHistory.ofSource(view, topic);

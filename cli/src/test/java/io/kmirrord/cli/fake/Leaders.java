@@ -3,11 +3,13 @@ package io.kmirrord.cli.fake;
 
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.ClosedPartitions;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.DaemonRequest.WriteCheck;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +46,10 @@ public final class Leaders {
                             Map.of("west", Samples.coordinated(2_000)),
                             List.of(),
                             List.of(),
-                            List.of())));
+                            List.of(),
+                            Rehearsal.NONE,
+                            BridgeCondition.NONE,
+                            -1)));
         }
         cluster.state.also(record ->
                 record.key() instanceof RecordKey.Request key && record.value() instanceof WriteCheck check

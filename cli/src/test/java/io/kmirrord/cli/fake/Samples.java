@@ -18,10 +18,12 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Touch;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.FencedTopic;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.testkit.mirror.StateValues;
@@ -203,7 +205,10 @@ public final class Samples {
                         node == 1 ? Map.of("west", coordinated(2_000)) : Map.of(),
                         List.of(),
                         List.of(),
-                        List.of()));
+                        List.of(),
+                        Rehearsal.NONE,
+                        BridgeCondition.NONE,
+                        -1));
     }
 
     /** A coordinator whose last successful group sync has an age, and whose discovery is current. */
@@ -258,6 +263,9 @@ public final class Samples {
                         Map.of(),
                         List.of(topics),
                         List.of(),
-                        List.of()));
+                        List.of(),
+                        Rehearsal.NONE,
+                        BridgeCondition.NONE,
+                        -1));
     }
 }

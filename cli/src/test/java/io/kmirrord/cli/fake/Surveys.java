@@ -4,9 +4,11 @@ package io.kmirrord.cli.fake;
 import io.kmirrord.statemachine.codec.OutcomeParts;
 import io.kmirrord.statemachine.codec.SurveyCodec;
 import io.kmirrord.statemachine.survey.SourceSurvey;
+import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.ArrayList;
@@ -35,7 +37,10 @@ public final class Surveys {
                         Map.of("west", Samples.coordinated(2_000)),
                         List.of(),
                         List.of(),
-                        List.of())));
+                        List.of(),
+                        Rehearsal.NONE,
+                        BridgeCondition.NONE,
+                        -1)));
     }
 
     /** Responds to every request for source offsets with a survey. Replaces the cluster's reaction. */

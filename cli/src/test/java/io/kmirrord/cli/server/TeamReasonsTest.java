@@ -16,6 +16,7 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.settings.Precaution;
+import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -24,6 +25,7 @@ import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import io.kmirrord.statemachine.view.RecoveryProblem;
 import io.kmirrord.statemachine.view.RecoverySets;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.SourceProbe;
 import io.kmirrord.statemachine.view.StatePartitions;
@@ -167,7 +169,10 @@ final class TeamReasonsTest extends ApiFixture {
                         Map.of("west", searching),
                         List.of(),
                         List.of(),
-                        List.of())));
+                        List.of(),
+                        Rehearsal.NONE,
+                        BridgeCondition.NONE,
+                        -1)));
         report(RecoveryPoint.SUBJECT, new Skipped("mirror", "west", "NO_RECOVERY_POINT", quote));
         report("groups", new Skipped("group", "auditors", "REFUSED", quote));
         report("configs", new Skipped("topic", "orders", "STREAMS_TOPICS_MISSING", quote));

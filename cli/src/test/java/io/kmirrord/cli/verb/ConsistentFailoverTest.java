@@ -30,6 +30,7 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.DaemonRequest.ConsistentFailover;
@@ -37,6 +38,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import io.kmirrord.statemachine.view.RecoveryPoint;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.testkit.mirror.StateValues;
@@ -443,7 +445,10 @@ final class ConsistentFailoverTest {
                                                 Map.of(RecoveryPoint.SUBJECT, new Coordinated.Round(-1, 60_000)))),
                                 List.of(),
                                 List.of(),
-                                List.of())),
+                                List.of(),
+                                Rehearsal.NONE,
+                                BridgeCondition.NONE,
+                                -1)),
                 new StateRecord(
                         new RecordKey.SyncReport("west", RecoveryPoint.SUBJECT, 1),
                         new RecordValue.SyncReport(

@@ -15,9 +15,11 @@ import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.survey.SourceSurvey;
+import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.Activity;
@@ -91,7 +93,10 @@ final class EvidenceTest {
                         Map.of("west", Samples.coordinated(groupsAgeMs)),
                         List.of(),
                         List.of(),
-                        List.of())));
+                        List.of(),
+                        Rehearsal.NONE,
+                        BridgeCondition.NONE,
+                        -1)));
     }
 
     private static SourceSurvey.Topic surveyed(

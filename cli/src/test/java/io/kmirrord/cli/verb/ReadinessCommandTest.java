@@ -233,7 +233,10 @@ final class ReadinessCommandTest {
                 Map.of("west", new Coordinated(0, Map.of(), -1, summary)),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                Rehearsal.NONE,
+                BridgeCondition.NONE,
+                -1);
         return ReadinessReport.afterStart("west", new Heartbeats(Map.of(1, heartbeat), Map.of(), 0))
                 .orElse("");
     }

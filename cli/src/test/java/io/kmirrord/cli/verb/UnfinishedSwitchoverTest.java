@@ -12,9 +12,11 @@ import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
+import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.HeldTopics;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.io.IOException;
 import java.util.List;
@@ -42,7 +44,10 @@ final class UnfinishedSwitchoverTest {
                         Map.of(),
                         List.of(),
                         List.of(holds),
-                        List.of()));
+                        List.of(),
+                        Rehearsal.NONE,
+                        BridgeCondition.NONE,
+                        -1));
     }
 
     private static void record(FakeCluster source, long atMs, String topic, String command) {
@@ -134,7 +139,10 @@ final class UnfinishedSwitchoverTest {
                             Map.of(),
                             List.of(),
                             List.of(),
-                            List.of("EXTERNAL"))));
+                            List.of("EXTERNAL"),
+                            Rehearsal.NONE,
+                            BridgeCondition.NONE,
+                            -1)));
             for (String verb : List.of("list", "describe")) {
                 assertThat(json(source, verb).path("movedClients").toString())
                         .isEqualTo(ageMs == 0 ? "[\"EXTERNAL\"]" : "[]");

@@ -13,6 +13,7 @@ import io.kmirrord.daemon.controller.ControllerCalls;
 import io.kmirrord.daemon.partition.FenceStop;
 import io.kmirrord.daemon.partition.MirrorPartition;
 import io.kmirrord.statemachine.OffsetGaps;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.settings.SettingsException;
@@ -188,13 +189,14 @@ public final class LocalFailover {
     }
 
     private void list(Collection<MirrorPartition> partitions, Function<MirrorPartition, String> reason) {
-        partitions.stream()
-                .limit(MOST_LISTED)
-                .forEach(partition -> out.accept(
-                        "  " + partition.topic() + "-" + partition.id().partition() + ": " + reason.apply(partition)));
-        if (partitions.size() > MOST_LISTED) {
-            out.accept("  and " + (partitions.size() - MOST_LISTED) + " more");
-        }
+        NameList.first(
+                        partitions.stream()
+                                .map(partition -> partition.topic() + "-"
+                                        + partition.id().partition() + ": " + reason.apply(partition))
+                                .toList(),
+                        MOST_LISTED)
+                .lines()
+                .forEach(line -> out.accept("  " + line));
     }
 
     private Map<UUID, Fence> fences() {

@@ -37,7 +37,7 @@ public final class ChunkedDescribe {
     /**
      * Returns the description without leader epoch histories. Thread-safe; does not block.
      *
-     * @return fails if any chunk does. Of a partition that exceeds the frame size by itself, it has only the fence
+     * @return fails if any chunk does. Of a partition that exceeds the frame size alone, it has only the fence
      */
     public static CompletableFuture<Response.Description> withoutEpochs(
             BridgeClient bridge, List<TopicIdPartition> partitions) {

@@ -10,6 +10,7 @@ import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
+import io.kmirrord.testkit.process.Observations;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -58,7 +59,9 @@ public final class FakeBridge implements BridgeClient {
     }
 
     public synchronized <T extends Request> List<T> requests(Class<T> form) {
-        return requests.stream().filter(form::isInstance).map(form::cast).toList();
+        return Observations.saw(
+                "bridge requests of type " + form.getSimpleName(),
+                requests.stream().filter(form::isInstance).map(form::cast).toList());
     }
 
     public synchronized WatchListener listener() {

@@ -6,6 +6,7 @@ import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.ConfigChange;
 import io.kmirrord.daemon.sync.configs.ConfigRefusal;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
+import io.kmirrord.testkit.process.Observations;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,7 +60,7 @@ public final class FakeConfigs implements ClusterConfigs {
 
     /** What a topic has of its own. */
     public synchronized Map<String, String> own(String topic) {
-        return Map.copyOf(own.getOrDefault(topic, Map.of()));
+        return Observations.saw("configs of " + topic, Map.copyOf(own.getOrDefault(topic, Map.of())));
     }
 
     /** Refuses to tell a topic's configs from now on; null: tells them again. */

@@ -9,6 +9,7 @@ import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateStats;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateWriter;
+import io.kmirrord.testkit.process.Observations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,7 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
 
     /** Asks the view. */
     public synchronized <T> T ask(Function<StateView, T> question) {
-        return question.apply(view);
+        return Observations.saw("state topic", question.apply(view));
     }
 
     private synchronized void apply(List<StateRecord> records) {

@@ -433,38 +433,6 @@ public sealed interface RecordValue
             moved = List.copyOf(moved);
         }
 
-        /** Creates a heartbeat without a rehearsal. */
-        public Heartbeat(
-                long beat,
-                String host,
-                String daemonVersion,
-                boolean bridgeLinked,
-                long atMs,
-                String problem,
-                @Nullable List<String> allowedAddresses,
-                List<String> requests,
-                Map<String, Coordinated> coordinated,
-                List<FencedTopic> forgotten,
-                List<HeldTopics> holds,
-                List<String> moved) {
-            this(
-                    beat,
-                    host,
-                    daemonVersion,
-                    bridgeLinked,
-                    atMs,
-                    problem,
-                    allowedAddresses,
-                    requests,
-                    coordinated,
-                    forgotten,
-                    holds,
-                    moved,
-                    Rehearsal.NONE,
-                    BridgeCondition.NONE,
-                    -1);
-        }
-
         /** Creates a heartbeat that reports nothing but the daemon's problem. */
         public Heartbeat(
                 long beat, String host, String daemonVersion, boolean bridgeLinked, long atMs, String problem) {
@@ -480,7 +448,10 @@ public sealed interface RecordValue
                     Map.of(),
                     List.of(),
                     List.of(),
-                    List.of());
+                    List.of(),
+                    Rehearsal.NONE,
+                    BridgeCondition.NONE,
+                    -1);
         }
 
         @Override

@@ -290,11 +290,9 @@ public final class StateView {
     /** Returns the topics of a mirror that are stopped for a drill, in order. */
     public Set<String> drilled(String mirror) {
         Map<String, RecordValue.Drill> running = drills(mirror);
-        running.entrySet()
-                .removeIf(drill -> desired(mirror, drill.getKey())
-                        .filter(desired -> desired.state() == Desired.STOPPED
-                                && desired.generation() == drill.getValue().generation())
-                        .isEmpty());
+        running.keySet()
+                .removeIf(topic ->
+                        desiredTopic(mirror, topic).filter(this::isDrilled).isEmpty());
         return running.keySet();
     }
 

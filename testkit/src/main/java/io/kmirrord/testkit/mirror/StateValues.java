@@ -2,7 +2,9 @@
 package io.kmirrord.testkit.mirror;
 
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -40,6 +42,9 @@ public final class StateValues {
                 Map.of(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                Rehearsal.NONE,
+                BridgeCondition.NONE,
+                -1);
     }
 }

@@ -13,9 +13,7 @@ import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
-import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
-import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.MirrorReports;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -37,7 +35,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,12 +74,7 @@ public final class FailbackDeadlines {
 
     private record Stop(StateView.DesiredTopic desired, Map<Integer, Recorded> partitions, TombstoneHistory history) {
         long contactMs() {
-            return partitions.values().stream()
-                    .flatMap(state -> Stream.ofNullable(state.position()))
-                    .mapToLong(Position::contactMs)
-                    .filter(time -> time > 0)
-                    .min()
-                    .orElse(0);
+            return Recorded.earliestContactMs(partitions.values());
         }
     }
 
@@ -214,7 +206,7 @@ public final class FailbackDeadlines {
             CompletableFuture<?> unused = calls.parts()
                     .source()
                     .position(id, stop.desired().topic())
-                    .thenApply(position -> isFailedBack(any.getValue(), position))
+                    .thenApply(any.getValue()::isFailedBack)
                     .orTimeout(SOURCE_SECONDS, TimeUnit.SECONDS)
                     .whenComplete((failedBack, problem) -> {
                         LOG.debug(
@@ -227,13 +219,6 @@ public final class FailbackDeadlines {
                         watch.awaitsFailback = !watch.failedBack;
                     });
         }
-    }
-
-    private static boolean isFailedBack(Recorded stop, SourcePosition position) {
-        return position instanceof SourcePosition.Loop
-                || position instanceof SourcePosition.ReverseNotStopped
-                || (position instanceof SourcePosition.Known known
-                        && stop.isReplicatedBy(known.lme(), known.lmo(), known.mirroredBelowEpoch()));
     }
 
     private void report() {
@@ -262,7 +247,7 @@ public final class FailbackDeadlines {
     private static List<Skipped> items(Map<String, Long> deadlines) {
         String advice = "fail back and catch up before "
                 + Instant.ofEpochSecond(Collections.min(deadlines.values()) / 1000)
-                + ". Raising delete.retention.ms no longer extends that. To wait longer, pause compaction, which lets the log grow: "
+                + ". Raising delete.retention.ms no longer extends that. To wait longer, pause compaction, which lets the log grow until you restore both configs: "
                 + TombstoneHistory.command(
                         "HOST:PORT",
                         deadlines.size() == 1 ? deadlines.keySet().iterator().next() : "TOPIC",

@@ -166,10 +166,8 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
         PartitionId id = new PartitionId(
                 calls.mirror(), Objects.requireNonNull(facts.topics().get(topic)), partition);
         SourcePosition position = await(() -> calls.parts().source().position(id, topic));
-        return position instanceof SourcePosition.ReverseNotStopped
-                || (position instanceof SourcePosition.Known known
-                        && Objects.requireNonNull(facts.stops().get(new TopicPartition(topic, partition)))
-                                .isReplicatedBy(known.lme(), known.lmo(), known.mirroredBelowEpoch()));
+        return Objects.requireNonNull(facts.stops().get(new TopicPartition(topic, partition)))
+                .isFailedBack(position);
     }
 
     /** Partitions with younger records than the stop, by topic. */
