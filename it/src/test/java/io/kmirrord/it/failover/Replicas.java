@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.it.fixture.Leaders;
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.testkit.cluster.KafkaNode;
+import io.kmirrord.testkit.process.Observations;
 import io.kmirrord.testkit.process.Poll;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,11 +43,13 @@ record Replicas(MirrorFixture fixture) {
     }
 
     private Map<String, TopicDescription> describe(Collection<String> topics) {
-        return admin().describeTopics(topics)
-                .allTopicNames()
-                .toCompletionStage()
-                .toCompletableFuture()
-                .join();
+        return Observations.saw(
+                "replicas",
+                admin().describeTopics(topics)
+                        .allTopicNames()
+                        .toCompletionStage()
+                        .toCompletableFuture()
+                        .join());
     }
 
     /** Takes the last replica of each partition away and gives it back, empty; then that one leads. */

@@ -14,6 +14,7 @@ import io.kmirrord.testkit.drawing.Svg;
 import io.kmirrord.testkit.fault.Direction;
 import io.kmirrord.testkit.fault.FaultLink;
 import io.kmirrord.testkit.junit.Clusters;
+import io.kmirrord.testkit.process.Observations;
 import io.kmirrord.testkit.process.Poll;
 import io.kmirrord.testkit.security.CertificateAuthority;
 import io.kmirrord.testkit.security.SecuredListeners;
@@ -136,7 +137,7 @@ final class DashboardsAndAlertsIT {
 
     private static List<JsonNode> series(String expression) {
         try {
-            return prometheus.query(expression);
+            return Observations.saw(expression, prometheus.query(expression));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
