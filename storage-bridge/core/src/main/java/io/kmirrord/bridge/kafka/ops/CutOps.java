@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka.ops;
 
+import io.kmirrord.bridge.kafka.ProducerScan;
 import io.kmirrord.bridge.kafka.RecoveryPoints;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
@@ -26,6 +27,7 @@ import scala.Option;
 final class CutOps {
     static final Set<Phase> CUTTABLE = EnumSet.of(Phase.PREPARING, Phase.MIRRORING, Phase.STOPPING);
 
+    private static final Set<Phase> STARTING = EnumSet.of(Phase.PREPARING, Phase.MIRRORING);
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.replicas");
 
     private final Replicas replicas;
@@ -59,7 +61,15 @@ final class CutOps {
             uploads.checkTruncation(request.offset());
             boolean removes = check(replica, request);
             boolean checked = prepareReplicas(replica, request, removes);
-            cut = truncateLeader(replica, request, removes, checked);
+            // A failover has recent snapshots, and needs each producer's last five batches, of which a snapshot has
+            // one.
+            boolean stopping = replica.isStopping();
+            try (ProducerScan scan = new ProducerScan(replica.log(), request.offset())) {
+                if (removes && !stopping) {
+                    scan.run();
+                }
+                cut = truncateLeader(replica, request, removes, checked, stopping ? CUTTABLE : STARTING, scan);
+            }
         }
         replica.partition().tryCompleteDelayedRequests();
         LogFlush.truncated(replica.log());
@@ -108,7 +118,13 @@ final class CutOps {
         return checksCleaners;
     }
 
-    private Response.Cut truncateLeader(Replica replica, Request.Truncate request, boolean removes, boolean checked)
+    private Response.Cut truncateLeader(
+            Replica replica,
+            Request.Truncate request,
+            boolean removes,
+            boolean checked,
+            Set<Phase> phases,
+            ProducerScan scan)
             throws BridgeException {
         synchronized (replica.slot()) {
             try (CleanerGuard.Pause pause = cleaner.pause(replica)) {
@@ -118,7 +134,9 @@ final class CutOps {
                 Lock lock = replica.writeLock();
                 lock.lock();
                 try {
-                    return truncateLocked(replica, request);
+                    // A failover that has started during the scan may have read the log end.
+                    replica.checkFence(request.ref(), phases);
+                    return truncateLocked(replica, request, scan);
                 } finally {
                     lock.unlock();
                 }
@@ -126,7 +144,8 @@ final class CutOps {
         }
     }
 
-    private Response.Cut truncateLocked(Replica replica, Request.Truncate request) throws BridgeException {
+    private Response.Cut truncateLocked(Replica replica, Request.Truncate request, ProducerScan scan)
+            throws BridgeException {
         boolean removes = check(replica, request);
         long offset = request.offset();
         replica.slot().close();
@@ -142,6 +161,7 @@ final class CutOps {
         boolean awaitsAll = !replica.isStopping() || request.nextEpoch() <= highest;
         replica.startBarrier(CutBarrier.Kind.CUT, offset, highest, awaitsAll, true);
         replica.slot().restart(null);
+        scan.install(log);
         recoveryPoints.truncate(replica.partition(), log, offset);
         lowerEpochStart(replica, log.logEndOffset());
         return new Response.Cut(log.logEndOffset(), cut);
