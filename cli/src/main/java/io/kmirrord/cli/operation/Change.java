@@ -15,10 +15,10 @@ import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.ChangeReport.Phase;
-import io.kmirrord.cli.report.HistoryReport;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RejectedOperation;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
@@ -138,7 +138,7 @@ public record Change(
             List<PartitionResult> settled) {
         List<PartitionResult> results = new ArrayList<>(settled);
         if (!plan.goals().isEmpty()) {
-            results.addAll(waiter.results(mirror, plan.goals()));
+            results.addAll(waiter.results(mirror, plan.goals(), options.outwaitsTruncations()));
         }
         return complete(destination, plan, details, results);
     }
@@ -201,8 +201,8 @@ public record Change(
 
     /** Records that the coordinator rejected the operation, if that is possible. Returns the error, to be thrown. */
     public CliException rejected(Destination destination, CliException error, String reason) {
-        Map<String, String> details = Map.of(
-                HistoryReport.REJECTED, Objects.requireNonNull(error.error()).number());
+        Map<String, String> details =
+                new RejectedOperation(Objects.requireNonNull(error.error()).number()).details();
         return destination.failed(
                 error, List.of(stamp.outcome(mirror, false, reason, call.clock().millis(), details)));
     }

@@ -8,7 +8,12 @@ import java.time.Duration;
  *
  * @param timeout of each wait
  * @param waits whether to wait for the partitions after the desired state is written
+ * @param outwaitsTruncations whether the wait for the partitions is extended while Kafka truncates one
  */
-public record ChangeMode(Duration timeout, boolean waits, boolean dryRun) {
-    public static final ChangeMode DEFAULT = new ChangeMode(Duration.ofSeconds(60), true, false);
+public record ChangeMode(Duration timeout, boolean waits, boolean dryRun, boolean outwaitsTruncations) {
+    public static final ChangeMode DEFAULT = new ChangeMode(Duration.ofSeconds(60), true, false, false);
+
+    public static ChangeMode dryRun(Duration timeout) {
+        return new ChangeMode(timeout, true, true, false);
+    }
 }

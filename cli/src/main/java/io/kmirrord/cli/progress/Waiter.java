@@ -8,6 +8,7 @@ import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.plan.Goal;
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.settings.Plural;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,10 +25,11 @@ public final class Waiter {
 
     private final Destination destination;
     private final Clock clock;
-    private final long deadlineNanos;
+    private final Duration timeout;
     private final boolean awaitsLeaders;
     private final ProgressLines progress;
     private final String goesOn;
+    private long deadlineNanos;
 
     /**
      * Starts the time.
@@ -45,24 +47,40 @@ public final class Waiter {
             String goesOn) {
         this.destination = destination;
         this.clock = clock;
+        this.timeout = timeout;
         this.deadlineNanos = System.nanoTime() + timeout.toNanos();
         this.awaitsLeaders = awaitsLeaders;
         this.progress = progress;
         this.goesOn = goesOn;
     }
 
-    /** Waits for partitions to arrive; returns how far they got when all had ended, or the time. */
-    public List<PartitionResult> results(String mirror, List<Goal> goals) {
+    /**
+     * Waits for partitions to arrive; returns how far they got when all had ended, or the time.
+     *
+     * @param outwaitsTruncations whether the time starts again while Kafka truncates one of them
+     */
+    public List<PartitionResult> results(String mirror, List<Goal> goals, boolean outwaitsTruncations) {
+        RunningTruncations truncations = new RunningTruncations();
         var names = goals.stream().map(Goal::topic).toList();
         var topics = new Topics(names);
         return until(
                 () -> {
-                    var results = judge(mirror, goals, topics.get());
+                    Map<String, DestinationTopic> described = topics.get();
+                    var results = judge(mirror, goals, described);
                     var done = results.stream()
                             .filter(result -> result.arrived() == GoalStatus.YES)
                             .count();
                     if (!GoalCheck.ended(results)) {
-                        progress.update(done + " of " + Plural.of(results.size(), "partition") + " done");
+                        int running = outwaitsTruncations
+                                        && goals.stream().anyMatch(goal -> goal.desired() == Desired.MIRRORING)
+                                ? destination.read(
+                                        view -> truncations.count(results, MirrorSnapshot.of(view, mirror), described))
+                                : 0;
+                        if (running > 0) {
+                            deadlineNanos = System.nanoTime() + timeout.toNanos();
+                        }
+                        progress.update(done + " of " + Plural.of(results.size(), "partition") + " done"
+                                + (running == 0 ? "" : "; Kafka is truncating " + running));
                     }
                     return results;
                 },

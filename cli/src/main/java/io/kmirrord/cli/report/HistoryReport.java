@@ -7,6 +7,7 @@ import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
 import io.kmirrord.statemachine.view.ApiReceipts;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RejectedOperation;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Output of {@code history}. Immutable. */
 public record HistoryReport(List<Row> operations) {
-    /** Key among the stored details of an operation that the coordinator rejected; its value is the error number. */
-    public static final String REJECTED = "rejected";
 
     /**
      * An operation.
@@ -50,7 +49,10 @@ public record HistoryReport(List<Row> operations) {
                 return "no result was recorded";
             }
             if (rejected) {
-                return "REJECTED (" + details.get(REJECTED) + "): " + result;
+                return "REJECTED ("
+                        + RejectedOperation.of(details)
+                                .map(RejectedOperation::error)
+                                .orElse("") + "): " + result;
             }
             return Boolean.FALSE.equals(done) ? "NOT COMPLETED: " + result : result;
         }
@@ -69,7 +71,7 @@ public record HistoryReport(List<Row> operations) {
                     outcome == null ? null : outcome.done(),
                     outcome == null ? null : outcome.message(),
                     outcome == null ? Map.of() : new TreeMap<>(outcome.details()),
-                    outcome != null && outcome.details().containsKey(REJECTED),
+                    outcome != null && RejectedOperation.of(outcome.details()).isPresent(),
                     operation.omittedTopics() > 0 ? operation.omittedTopics() : null);
         }
     }
@@ -115,7 +117,7 @@ public record HistoryReport(List<Row> operations) {
             lines.add("  " + (local ? addressed.apply(row.resultLine()) : row.resultLine()));
             row.details.forEach((name, value) -> {
                 // Positions and cuts have their topic behind a dot.
-                if (!name.equals(REJECTED) && (details || (!name.contains(".") && !value.equals("0")))) {
+                if (!RejectedOperation.owns(name) && (details || (!name.contains(".") && !value.equals("0")))) {
                     lines.add("  " + name + ": " + value);
                 }
             });

@@ -90,7 +90,15 @@ public interface Arguments {
 
     default ChangeMode mode() {
         return new ChangeMode(
-                duration(Field.TIMEOUT, ChangeMode.DEFAULT.timeout()), !has(Field.NO_WAIT), has(Field.DRY_RUN));
+                duration(Field.TIMEOUT, ChangeMode.DEFAULT.timeout()),
+                !has(Field.NO_WAIT),
+                has(Field.DRY_RUN),
+                !limitsWait());
+    }
+
+    /** Returns whether the caller needs a result after the timeout, even while Kafka truncates a log. */
+    default boolean limitsWait() {
+        return has(Field.TIMEOUT);
     }
 
     default void requireNotBoth(Field one, Field other) {

@@ -23,7 +23,7 @@ public record Failback(
         boolean confirmConsumers)
         implements Request<Report> {
     private static final Syntax<Failback> SHARED = Syntax.of(
-            given -> of(given, new ChangeMode(ChangeMode.DEFAULT.timeout(), true, true)),
+            given -> of(given, ChangeMode.dryRun(ChangeMode.DEFAULT.timeout())),
             Parameter.of(
                     Field.PEER,
                     "NAME",

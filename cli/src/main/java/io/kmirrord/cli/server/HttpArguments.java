@@ -78,6 +78,12 @@ record HttpArguments(Invocation call, Input input) implements Arguments {
         }
     }
 
+    /** A running operation occupies one of the server's slots. */
+    @Override
+    public boolean limitsWait() {
+        return true;
+    }
+
     @Override
     public Duration duration(Field field, Duration absent) {
         Duration value = Arguments.super.duration(field, absent);

@@ -12,6 +12,7 @@ import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.MoveCheck;
 import io.kmirrord.cli.plan.ConsistentPlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
+import io.kmirrord.cli.plan.DrillMarks;
 import io.kmirrord.cli.plan.OffsetGapPlan;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.SiteSelection;
@@ -141,7 +142,7 @@ public final class SiteRun {
                 return consistentRun(own, state, timeout).preview();
             }
             MoveCheck check = new MoveCheck(own, state, own.mirror(), Move.FAILOVER, topic -> true, Set.of());
-            return plainRun(own, new ChangeMode(timeout, true, true))
+            return plainRun(own, ChangeMode.dryRun(timeout))
                     .carryOut(state, new Consent(true, prompt -> Optional.empty()))
                     .withLoss(Figure.of(StopDetails.loss(check.evidence(check.observe()))), List.of());
         });
@@ -231,7 +232,8 @@ public final class SiteRun {
             drilled = state.read(view -> !view.drilled(name).isEmpty());
             boolean consistent = mirror.consistent() && (drilled || state.read(view -> needsRecoveryPoint(view, name)));
             Report result = step.run(own, state, consistent);
-            drilled = state.read(view -> !view.drilled(name).isEmpty());
+            drilled = state.read(view -> !view.drilled(name).isEmpty()
+                    || (preview && DrillMarks.unfinished(view, name).isPresent()));
             boolean opened = !preview
                     && !drilled
                     && !isDrill()

@@ -401,7 +401,7 @@ public final class SwitchoverRun {
                 destination -> destination.readToEnd(view -> stop.decide(view, stamp, Set.copyOf(plan.mirrored()))));
         List<PartitionResult> results = onDestination(destination -> {
             carried.write(destination, written);
-            return carried.waiter(destination, AGAIN).results(call.mirror(), written.goals());
+            return carried.waiter(destination, AGAIN).results(call.mirror(), written.goals(), false);
         });
         if (results.stream().allMatch(result -> result.arrived() == GoalStatus.YES)) {
             move(plan, committed, clients);

@@ -5,6 +5,7 @@ import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.view.ApiReceipts;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RejectedOperation;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StoredVerb;
 import java.util.ArrayList;
@@ -73,8 +74,7 @@ record History(List<Entry> entries) {
         if (verb.equals(ApiReceipts.VERB)) {
             return Kind.RECEIPT;
         }
-        boolean nothing = outcome.filter(
-                        one -> Set.of("rejected").containsAll(one.details().keySet()))
+        boolean nothing = outcome.filter(one -> one.details().keySet().stream().allMatch(RejectedOperation::owns))
                 .isPresent();
         return nothing && StoredVerb.of(verb).filter(REQUESTS::contains).isPresent() ? Kind.ATTEMPT : Kind.CHANGE;
     }
