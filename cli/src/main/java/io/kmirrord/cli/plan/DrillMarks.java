@@ -85,32 +85,46 @@ public final class DrillMarks {
             steps.add("turn the drill of " + Texts.some(drilled) + " into a real " + verb);
             notes.add("warning: " + converts(drilled));
         }
+        List<String> unfinished = unfinishedTopics(view, facts.mirror()).stream()
+                .filter(selected::contains)
+                .toList();
+        if (!unfinished.isEmpty()) {
+            notes.add("warning: " + keepsTestRecords(unfinished));
+        }
         records.addAll(stop.records());
         return new Plan(steps, records, stop.goals(), notes);
     }
 
-    /** Returns a warning if some partitions have not finished the end of their drill. */
+    /** Returns the warning for a plan or prompt, if some partitions have not finished the end of their drill. */
     public static Optional<String> unfinished(StateView view, String mirror) {
+        return Optional.of(unfinishedTopics(view, mirror))
+                .filter(topics -> !topics.isEmpty())
+                .map(topics ->
+                        keepsTestRecords(topics) + ". To wait for it, first run `mirrorctl end-drill " + mirror + "`");
+    }
+
+    private static String keepsTestRecords(List<String> topics) {
+        return "end-drill has not finished for " + Texts.some(topics)
+                + ", so test records and their group offsets can stay";
+    }
+
+    static List<String> unfinishedTopics(StateView view, String mirror) {
         List<StateView.DesiredTopic> ending = view.topics(mirror).values().stream()
                 .filter(topic -> topic.state() != Desired.STOPPED
                         && DrillEnd.of(view, mirror, topic.topic(), topic.generation())
                                 .isPresent())
                 .toList();
         if (ending.isEmpty()) {
-            return Optional.empty();
+            return List.of();
         }
         MirrorSnapshot facts = MirrorSnapshot.of(view, mirror);
-        List<String> topics = ending.stream()
+        return ending.stream()
                 .filter(topic -> facts.statesOf(topic.topicId()).values().stream()
                         .anyMatch(state -> state.id().generation() < topic.generation()
                                 || (state.memory().touch() != Touch.MIRRORED
                                         && state.memory().lastStop() != null)))
                 .map(StateView.DesiredTopic::topic)
                 .toList();
-        return topics.isEmpty()
-                ? Optional.empty()
-                : Optional.of("end-drill has not finished for " + Texts.some(topics)
-                        + ", so test records and their group offsets can stay");
     }
 
     /** Returns the note that names the end of a drill. */

@@ -6,26 +6,21 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Touch;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.DrillEnd;
 import io.kmirrord.statemachine.view.DrillOffsets;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -89,7 +84,12 @@ public record DrillRestart(MirrorSnapshot facts, List<String> topics) {
         long generation = generation(view, start, stamp);
         List<StateRecord> records = new ArrayList<>(List.of(stamp.operation(facts.mirror(), "start", topics)));
         // The request of an earlier attempt could otherwise start the topics again after their failover.
-        records.addAll(OpenRequests.withdrawn(view, facts.mirror()));
+        List<StateRecord> withdrawn = OpenRequests.withdrawn(view, facts.mirror());
+        records.addAll(withdrawn);
+        List<String> steps = new ArrayList<>(List.of("salvage and truncate the test records of " + Texts.some(topics)));
+        if (!withdrawn.isEmpty()) {
+            steps.add("withdraw " + Plural.of(withdrawn.size(), "pending start request"));
+        }
         records.addAll(declared(generation, true, stamp.nowMs()));
         for (String topic : topics) {
             StateView.DesiredTopic before = desired(topic);
@@ -109,7 +109,7 @@ public record DrillRestart(MirrorSnapshot facts, List<String> topics) {
                             new StateRecord(new RecordKey.ConfigSync(facts.mirror(), topic, generation), configs)));
         }
         return new Plan(
-                List.of("salvage and truncate the test records of " + Texts.some(topics)),
+                steps,
                 records,
                 topics.stream()
                         .map(topic -> Goal.standing(topic, generation, Desired.MIRRORING))
@@ -120,41 +120,18 @@ public record DrillRestart(MirrorSnapshot facts, List<String> topics) {
 
     /** Returns the topics whose groups the daemons did not save when the drill started, as before 0.6.0. */
     public Set<String> unsaved(StateView view) {
-        return matching((partition, state) -> saved(view, partition, state, false)
-                .filter(DrillOffsets::complete)
-                .isEmpty());
-    }
-
-    /** Returns the topics whose saved groups are not restored yet. */
-    public Set<String> unrestored(StateView view) {
-        return matching(
-                (partition, state) -> saved(view, partition, state, false).isPresent()
-                        || saved(view, partition, state, true).isPresent());
-    }
-
-    /** Returns a note for each saved offset of the partitions that are not restored. */
-    public List<String> savedOffsets(StateView view) {
-        List<String> notes = new ArrayList<>();
-        stops().forEach((partition, state) -> Stream.of(false, true)
-                .flatMap(share -> saved(view, partition, state, share).stream())
-                .flatMap(saved -> saved.groups().stream())
-                .forEach(one -> notes.add("before the drill, group "
-                        + Printable.line(URLDecoder.decode(one.id(), StandardCharsets.UTF_8))
-                        + (one.offset() < 0 ? " had no offset" : " had offset " + one.offset()) + " in " + partition)));
-        return notes.stream().sorted().toList();
-    }
-
-    private Set<String> matching(BiPredicate<TopicPartition, Recorded> test) {
         return stops().entrySet().stream()
-                .filter(one -> test.test(one.getKey(), one.getValue()))
-                .map(one -> one.getKey().topic())
+                .filter(stop -> DrillOffsets.of(
+                                view,
+                                new RecordKey.DrillOffsets(
+                                        facts.mirror(),
+                                        stop.getKey().topic(),
+                                        stop.getKey().partition(),
+                                        false),
+                                stop.getValue().stopEpoch())
+                        .filter(DrillOffsets::complete)
+                        .isEmpty())
+                .map(stop -> stop.getKey().topic())
                 .collect(Collectors.toSet());
-    }
-
-    private Optional<DrillOffsets> saved(StateView view, TopicPartition partition, Recorded state, boolean share) {
-        return DrillOffsets.of(
-                view,
-                new RecordKey.DrillOffsets(facts.mirror(), partition.topic(), partition.partition(), share),
-                state.stopEpoch());
     }
 }

@@ -35,6 +35,9 @@ public record EndDrillPlan(String mirror, List<String> stopped, List<Goal> start
         drills.entrySet()
                 .removeIf(drill -> !facts.drilled().contains(drill.getKey())
                         && !isRestarted(facts.topics().get(drill.getKey()), drill.getValue()));
+        // The marks are removed when the start is granted, which can be long before the truncation.
+        DrillMarks.unfinishedTopics(view, mirror)
+                .forEach(topic -> drills.putIfAbsent(topic, new RecordValue.Drill(0, List.of(), 0)));
         List<String> unmatched = patterns.unmatchedBy(drills.keySet());
         if (drills.isEmpty() || !unmatched.isEmpty()) {
             throw CliError.NO_DRILL.with(mirror, unmatched.isEmpty() ? "its topics" : Texts.some(unmatched));
@@ -66,10 +69,15 @@ public record EndDrillPlan(String mirror, List<String> stopped, List<Goal> start
         return topic != null && topic.state() != Desired.STOPPED && topic.generation() > drill.generation();
     }
 
+    /** Returns the stopped and the started topics. */
+    public List<String> topics() {
+        return Stream.concat(stopped.stream(), started.stream().map(Goal::topic))
+                .toList();
+    }
+
     /** Returns the removal of the marks, which comes last, so that an interrupted command can be run again. */
     public Plan finish(Stamp stamp) {
-        List<String> topics = Stream.concat(stopped.stream(), started.stream().map(Goal::topic))
-                .toList();
+        List<String> topics = topics();
         List<StateRecord> records =
                 new ArrayList<>(List.of(stamp.operation(mirror, StoredVerb.END_DRILL.text(), topics)));
         records.addAll(DrillMarks.removed(mirror, topics));

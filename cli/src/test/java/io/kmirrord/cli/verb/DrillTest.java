@@ -142,7 +142,9 @@ final class DrillTest {
                 .contains("SOURCE_UNREACHABLE");
 
         upgradeDaemons(0);
-        assertThat(run(ExitCode.OK, "end-drill west --yes")).contains("`mirrorctl failover west`");
+        cluster.liveGroups = null;
+        assertThat(run(ExitCode.OK, "end-drill west --yes"))
+                .contains("`mirrorctl failover west`", "the active groups cannot be listed");
         assertRestored();
     }
 

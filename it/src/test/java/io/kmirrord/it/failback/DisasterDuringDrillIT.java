@@ -124,6 +124,7 @@ final class DisasterDuringDrillIT {
                     .get();
         }
         groups.commit("reader", TABLE, sites.west().offsets().require(TABLE).highWatermark());
+        groups.commit("newcomer", TABLE, 7);
         for (List<Integer> replicas : List.of(List.of(2, 3), List.of(1, 2, 3))) {
             groups.admin()
                     .alterPartitionReassignments(Map.of(TABLE, Optional.of(new NewPartitionReassignment(replicas))))
@@ -190,6 +191,7 @@ final class DisasterDuringDrillIT {
             failover = sites.run(ExitCode.OK, "west failover --source east --yes");
             System.out.println(ended + failover);
             assertThat(ended).doesNotContain("groups may keep");
+            assertThat(groups.all("newcomer")).isEmpty();
             assertThat(groups.of("reader", TABLE)).isEqualTo(new OffsetAndMetadata(4, "line\nbreak"));
         }
         try (Producer<String, String> moved =

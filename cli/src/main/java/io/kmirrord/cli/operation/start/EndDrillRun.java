@@ -19,10 +19,12 @@ import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.StartRequestPlan;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.cli.plan.UnrestoredOffsets;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.SourceEnd;
+import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.PreviewOutcome;
@@ -33,6 +35,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
@@ -57,10 +60,12 @@ public record EndDrillRun(
         Set<String> unrestored = new HashSet<>(destination.read(restart::unsaved));
         ChangeReport report = end(destination, consent, plan, restart);
         if (!mode.dryRun()) {
-            unrestored.addAll(destination.readToEnd(restart::unrestored));
+            UnrestoredOffsets left =
+                    destination.readToEnd(view -> UnrestoredOffsets.of(view, call.mirror(), plan.topics()));
+            unrestored.addAll(left.topics());
             // The admin API's callers may not see other teams' groups, so these are no part of the report.
             if (report.allDone()) {
-                destination.read(restart::savedOffsets).forEach(call::note);
+                left.notes().forEach(call::note);
             }
         }
         return unrestored.isEmpty()
@@ -82,13 +87,18 @@ public record EndDrillRun(
         }
         try {
             return withSource(destination, consent, plan, restart)
-                    .withNext("run `mirrorctl describe " + call.mirror() + "` until the mirror is healthy again");
+                    .withNext("run `mirrorctl describe " + call.mirror() + "` until the mirror is healthy again"
+                            + (plan.stopped().isEmpty() ? " or, " + failOver() : ""));
         } catch (CliException e) {
             if (!supported || !RefusalCode.SOURCE_UNREACHABLE.name().equals(e.reason())) {
                 throw e;
             }
             return withoutSource(destination, consent, plan, restart);
         }
+    }
+
+    private String failOver() {
+        return "if the source is lost, run `mirrorctl failover " + call.mirror() + "`";
     }
 
     private boolean isSourceSilent(Destination destination, DrillRestart restart) {
@@ -134,19 +144,9 @@ public record EndDrillRun(
         StartRequestPlan start = start(run, plan);
         Function<StateView, Plan> decide =
                 view -> restart.withoutSource(view, start, run.carried().stamp());
-        String next = "if the source is lost, run `mirrorctl failover " + call.mirror() + "`";
-        Set<String> live = confirmConsumers
-                ? Set.of()
-                : destination.lookup().liveGroups(Set.copyOf(plan.stopped())).orElse(Set.of());
-        if (!live.isEmpty()) {
-            throw CliError.REFUSED_BY_DAEMON
-                    .withRemedy(
-                            "stop those consumers or pass --confirm-consumers",
-                            VERB,
-                            call.mirror(),
-                            "groups with active members could skip or reread records: " + Texts.some(live),
-                            "")
-                    .withReason(RefusalCode.ACTIVE_CONSUMERS.name());
+        String next = failOver();
+        if (!confirmConsumers) {
+            requireNoConsumers(destination, plan);
         }
         if (mode.dryRun()) {
             return run.carried().run(destination, decide).withNext("run end-drill without --dry-run. Then, " + next);
@@ -165,7 +165,31 @@ public record EndDrillRun(
             return report.withNext("run end-drill again; until it succeeds, a failover can keep test records");
         }
         finish(run, plan);
-        return report.withNext(next);
+        boolean consistent =
+                Boolean.parseBoolean(restart.facts().definition().config().get(MirrorSettings.CONSISTENT));
+        return report.withNext(
+                consistent
+                        ? next
+                                + " without --consistent. It keeps the recovery point of a consistent drill, and these topics get no new one without the source"
+                        : next);
+    }
+
+    /** Groups that cannot be listed only cause a warning, because the failover is waiting for this command. */
+    private void requireNoConsumers(Destination destination, EndDrillPlan plan) {
+        Optional<Set<String>> live = destination.lookup().liveGroups(Set.copyOf(plan.stopped()));
+        if (live.isEmpty()) {
+            call.note("warning: the active groups cannot be listed; restart any consumer of "
+                    + Texts.some(plan.stopped()) + " afterwards, because it could skip or reread records");
+        } else if (!live.get().isEmpty()) {
+            throw CliError.REFUSED_BY_DAEMON
+                    .withRemedy(
+                            "stop those consumers or pass --confirm-consumers",
+                            VERB,
+                            call.mirror(),
+                            "groups with active members could skip or reread records: " + Texts.some(live.get()),
+                            "")
+                    .withReason(RefusalCode.ACTIVE_CONSUMERS.name());
+        }
     }
 
     private StartRun newRun(Destination destination) {

@@ -129,6 +129,32 @@ record DrillRound(
         return URLDecoder.decode(text, StandardCharsets.UTF_8);
     }
 
+    /**
+     * Adds the consumer groups whose first commit to a topic was made during the drill. They had no offset, and would
+     * otherwise skip what the test has read.
+     */
+    DrillRound withLaterGroups(GroupOffsets present) {
+        if (type != GroupType.CONSUMER) {
+            return this;
+        }
+        Map<TopicPartition, DrillOffsets> all = new HashMap<>();
+        ending.forEach((partition, saved) -> {
+            Map<String, DrillOffsets.Saved> groups = new TreeMap<>();
+            saved.groups().forEach(one -> groups.put(one.id(), one));
+            present.offsets().forEach((group, offsets) -> {
+                if (saved.complete() && offsets.containsKey(partition)) {
+                    groups.computeIfAbsent(
+                            URLEncoder.encode(group, StandardCharsets.UTF_8),
+                            id -> new DrillOffsets.Saved(id, -1, -1, ""));
+                }
+            });
+            all.put(
+                    partition,
+                    new DrillOffsets(saved.stopEpoch(), List.copyOf(groups.values()), saved.complete(), saved.atMs()));
+        });
+        return new DrillRound(mirror, type, opening, all, starting);
+    }
+
     Set<String> savedGroups() {
         return ending.values().stream()
                 .flatMap(saved -> saved.groups().stream())

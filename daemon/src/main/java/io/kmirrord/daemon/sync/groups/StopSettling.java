@@ -5,6 +5,7 @@ import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.NameList;
+import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.StateTopic;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -184,7 +186,7 @@ public final class StopSettling {
             if (await(topic.read(view -> DrillRound.concerns(view, mirror, partitions)))) {
                 DrillRound drill = await(topic.readToEnd(view -> DrillRound.read(view, mirror, type, partitions)));
                 save(drill, scope.get().of(local), local);
-                restore(drill, local);
+                restore(drill, scope.get().of(local), local);
                 if (drill.starting().equals(partitions)) {
                     return;
                 }
@@ -223,12 +225,16 @@ public final class StopSettling {
             }
         }
 
-        private void restore(DrillRound drill, GroupList local) {
-            if (drill.ending().isEmpty()) {
+        private void restore(DrillRound recorded, Set<String> synced, GroupList local) {
+            if (recorded.ending().isEmpty()) {
                 return;
             }
-            GroupOffsets present = await(groups.offsets(drill.savedGroups()));
+            Set<String> wanted = new HashSet<>(synced);
+            wanted.addAll(recorded.savedGroups());
+            GroupOffsets present = await(groups.offsets(wanted));
+            DrillRound drill = recorded.withLaterGroups(present);
             Set<String> skipped = new HashSet<>(present.failed().keySet());
+            skipped.retainAll(drill.savedGroups());
             drill.savedGroups().stream()
                     .filter(group -> local.groups().getOrDefault(group, GroupList.Kind.EMPTY) != GroupList.Kind.EMPTY)
                     .forEach(skipped::add);
@@ -238,13 +244,24 @@ public final class StopSettling {
                         .keySet());
             }
             if (!changes.removals().isEmpty()) {
+                changes.removals()
+                        .forEach((group, removed) -> removed.forEach(partition -> LOG.info(
+                                "mirror {}: removing offset {} of group {} in {}, because none was saved before the drill",
+                                mirror,
+                                Objects.requireNonNull(present.offsets()
+                                                .getOrDefault(group, Map.of())
+                                                .get(partition))
+                                        .offset(),
+                                Printable.line(group),
+                                partition)));
                 skipped.addAll(await(begin(changes.removals().size()).remove(changes.removals()))
                         .keySet());
             }
-            write(drill.restored(skipped));
+
             if (!present.unreadNow().isEmpty()) {
                 throw new NoAnswerException("some offsets could not be read: " + present.failed());
             }
+            write(drill.restored(skipped));
             if (!skipped.isEmpty()) {
                 LOG.warn(
                         "mirror {}: these groups keep their offsets from the drill: {}",
