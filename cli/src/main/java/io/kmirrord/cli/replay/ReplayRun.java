@@ -52,11 +52,18 @@ public record ReplayRun(
     /**
      * Returns the result of every selected salvage; the failure of one does not stop the others.
      *
-     * @throws CliException UNKNOWN_MIRROR, UNKNOWN_SALVAGE, NO_PEER, or if a state topic cannot be read
+     * @throws CliException UNKNOWN_MIRROR, UNKNOWN_SALVAGE, NO_TOPIC_MATCHES, NO_PEER, or if a state topic cannot be read
      */
     public ReplayReport carryOut(Destination local) {
         String mirror = call.mirror();
-        local.readToEnd(view -> Salvages.of(view, mirror));
+        Set<String> known = local.readToEnd(view -> Stream.concat(
+                        view.topics(mirror).keySet().stream(),
+                        Salvages.of(view, mirror).values().stream().map(RecordValue.Salvage::topic))
+                .collect(Collectors.toSet()));
+        List<String> unknown = topics.unmatchedBy(known);
+        if (!unknown.isEmpty()) {
+            throw CliError.NO_TOPIC_MATCHES.with(mirror, Texts.some(unknown), Texts.some(known));
+        }
         if (ids.isEmpty() && peer.isEmpty()) {
             throw CliError.NO_PEER.with(mirror, "--peer is missing");
         }

@@ -61,6 +61,9 @@ final class SalvageCommandTest {
         assertThat(cluster.run("salvage", "replay", "west", id, "--to-original").exitCode())
                 .isEqualTo(ExitCode.PARTIAL);
         assertThat(cluster.run("salvage", "replay", "west").err()).contains("--peer is missing");
+        assertThat(cluster.run("salvage", "replay", "west", "--peer", "east", "--topics", "ordres")
+                        .err())
+                .contains(CliError.NO_TOPIC_MATCHES.number(), "ordres");
     }
 
     /** Daemons that delete what they are asked to, except for some. */

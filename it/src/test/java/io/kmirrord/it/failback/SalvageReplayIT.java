@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Site;
+import io.kmirrord.it.fixture.TopicSettings;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.JavaCommand;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -53,6 +56,7 @@ final class SalvageReplayIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String REPLAY = "--cluster west salvage replay east --peer east";
     private static final int BULK = 12_000;
+    private static final int LARGE = 1_000;
     private static final long OLD_MS =
             System.currentTimeMillis() - Duration.ofDays(30).toMillis();
 
@@ -80,26 +84,30 @@ final class SalvageReplayIT {
                                 "west.bootstrap.servers=" + west.bootstrapServers() + "\neast.bootstrap.servers="
                                         + east.bootstrapServers() + "\n")
                         .toString());
-        List<String> topics = List.of("old", "bulk", "table", "whole", "plain", "late", "txn");
+        List<String> topics = List.of("old", "bulk", "table", "whole", "plain", "late", "txn", "large");
         for (String topic : topics) {
             Records.create(
                     west,
-                    new NewTopic(topic, 1, (short) 1)
+                    new NewTopic(topic, topic.equals("large") ? 2 : 1, (short) 1)
                             .configs(Map.of("cleanup.policy", topic.equals("table") ? "compact" : "delete")));
             write(west, topic, "common", 2);
         }
+        Records.write(west, new TopicPartition("large", 1), 1, "common");
         run(
                 ExitCode.OK,
                 "--cluster east create west --source west --set topic.prefix=w- --topics w-"
                         + String.join(",w-", topics) + " --check");
         run(ExitCode.OK, "--cluster east start west");
         topics.forEach(topic -> awaitEnd("w-" + topic, 2));
+        UnevenSites.eventually(
+                () -> assertThat(Committed.records(east, "w-large")).hasSize(3));
         run(ExitCode.OK, "--cluster east failover west --topics w-plain --drill --yes");
         write(east, "w-plain", "test", 1);
         run(ExitCode.OK, "--cluster east end-drill west --yes");
         pauseWithinTransactions();
         List.of("table", "whole", "plain", "late").forEach(topic -> write(west, topic, "lost", 2));
         Records.write(west, first("bulk"), BULK, 1_000);
+        Records.write(west, new TopicPartition("large", 1), LARGE, 100_000);
         Records.write(
                 west,
                 List.of(new ProducerRecord<byte[], byte[]>(
@@ -176,6 +184,11 @@ final class SalvageReplayIT {
     void anOldTombstoneIsKeptAsItWasButNotSentWhereItWouldExpire() throws IOException {
         assertThat(replay(ExitCode.PARTIAL, "old --to-original").toString()).contains("retention.ms=");
         replay(ExitCode.OK, "old");
+        try (TopicSettings settings = new TopicSettings(east)) {
+            assertThat(settings.own("w-old.recovered"))
+                    .containsEntry("retention.ms", "-1")
+                    .containsEntry("message.timestamp.before.max.ms", Long.toString(Long.MAX_VALUE));
+        }
 
         assertThat(read(east, "w-old.recovered")).singleElement().satisfies(record -> {
             assertThat(record.key()).isEqualTo("key");
@@ -224,6 +237,28 @@ final class SalvageReplayIT {
         }
         assertThat(end(east, "w-table.recovered")).isNegative();
         assertThat(values(east, "w-whole.recovered")).containsExactly("lost0", "lost1");
+    }
+
+    @Test
+    void aSalvageOfTwiceTheHeapReturnsToItsPartitionWithProgress() throws Exception {
+        // A pipe gets one line of progress in five seconds.
+        limitReplays(5_000_000.0);
+        Path log = CLUSTERS.dir().resolve("large.log");
+        JavaCommand command = new JavaCommand("large", "io.kmirrord.cli.Mirrorctl", JavaCommand.ownClassPath())
+                .jvmOptions(List.of("-Xmx48m", "-XX:+UseSerialGC"))
+                .environment(environment)
+                .arguments(List.of((REPLAY + " --topics large --to-original").split(" ", -1)));
+        try (SupervisedProcess process = SupervisedProcess.start(command.build(CLUSTERS.dir(), log))) {
+            assertThat(process.awaitExit(SOON)).isTrue();
+            assertThat(process.exitCode()).as(Files.readString(log)).hasValue(0);
+        } finally {
+            limitReplays(null);
+        }
+
+        assertThat(log).content().containsPattern("\\(1 of 1\\): .*[0-9]+%");
+        assertThat(Committed.records(east, "w-large").stream()
+                        .collect(Collectors.groupingBy(ConsumerRecord::partition, Collectors.counting())))
+                .isEqualTo(Map.of(0, 2L, 1, 1L + LARGE));
     }
 
     @Test

@@ -46,12 +46,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("upgrade")
 @Timeout(900)
 final class UpgradeIT {
-    private static final String BEFORE_PROFILES = "888f127a01d438c4e901d5a6b35e396abf919288";
-    private static final String WITH_PROFILES = "f57735e0a4e5a3854c9346ad603b8cb17ee49309";
-    private static final String WITH_JOURNALS = "e9b468cbff1ca7d9077cb6257543834b6df16d7f";
-    private static final String WITH_RPO_LIMITS = "bea5797e4ae22e657451433a9d4ae91cbbdd154b";
-    private static final String WITH_OFFSET_GAPS = "f10ab2653e1a76657ac8cb08bd585633b913cfc7";
-    private static final String WITH_ROUNDS = "72530212476eb5c246b63f628836311277ef4cfa";
+    static final String BEFORE_PROFILES = "888f127a01d438c4e901d5a6b35e396abf919288";
+    static final String WITH_PROFILES = "f57735e0a4e5a3854c9346ad603b8cb17ee49309";
+    static final String WITH_JOURNALS = "e9b468cbff1ca7d9077cb6257543834b6df16d7f";
+    static final String WITH_RPO_LIMITS = "bea5797e4ae22e657451433a9d4ae91cbbdd154b";
+    static final String WITH_OFFSET_GAPS = "f10ab2653e1a76657ac8cb08bd585633b913cfc7";
+    static final String WITH_ROUNDS = "72530212476eb5c246b63f628836311277ef4cfa";
     private static final String PREFIX = "west.";
     private static final String MIRROR = "west";
     private static final String REJECTED = "Mirror forged cannot replicate";
