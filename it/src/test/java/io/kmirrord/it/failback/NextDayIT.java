@@ -148,6 +148,8 @@ final class NextDayIT {
         long expiredMs = System.currentTimeMillis() + RETENTION_MS;
         clean(sites.west(), 1);
         await(() -> assertThat(System.currentTimeMillis()).isGreaterThan(expiredMs));
+        // Only a further round removes expired tombstones.
+        clean(sites.east(), 2);
 
         Matcher options = Pattern.compile("run failback with (.*) for the same topics")
                 .matcher(sites.run(ExitCode.OK, "east plan failback west").replaceAll("\\s+", " "));
@@ -156,7 +158,7 @@ final class NextDayIT {
         sites.run(ExitCode.OK, "east failback west --yes " + options.group(1));
         awaitCaughtUp(sites);
         sites.run(ExitCode.OK, "west switchover east --yes");
-        write(sites.west(), "changelog", 1, IntStream.range(0, PARTITIONS), "back on west");
+        write(sites.west(), "changelog", 2, IntStream.range(0, PARTITIONS), "back on west");
         awaitCaughtUp(sites);
 
         double fetched = fetched(sites.west(), "east") + fetched(sites.east(), "west") - initial;
