@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.bench;
 
+import io.kmirrord.cli.io.VersionProvider;
 import io.kmirrord.testkit.process.Poll;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -72,8 +73,9 @@ final class Machine {
     /** Returns processors, memory, versions, and how busy others keep it, in a line. */
     static String describe(boolean smoke) throws IOException {
         var memory = Long.parseLong(field("meminfo", "MemTotal").replaceAll("\\D", "")) / KIBIBYTES_OF_A_GIBIBYTE;
-        return "%d × %s, %d GiB of memory, Linux %s, Java %s; %s"
+        return "kmirrord %s, %d × %s, %d GiB of memory, Linux %s, Java %s; %s"
                 .formatted(
+                        VersionProvider.ofBuild(),
                         Runtime.getRuntime().availableProcessors(),
                         field("cpuinfo", "model name"),
                         memory,
