@@ -40,7 +40,7 @@ final class SourceTextTest {
 
     /** These read the entries that mirrorctl itself writes to the history. */
     private static final Set<String> READ_HISTORY =
-            Set.of("HistoryReport.java", "Receipt.java", "RepeatedFailovers.java", "UnfinishedSwitchover.java");
+            Set.of("Receipt.java", "RepeatedFailovers.java", "UnfinishedSwitchover.java");
 
     private static final Map<Path, String> SOURCES = new TreeMap<>();
 
