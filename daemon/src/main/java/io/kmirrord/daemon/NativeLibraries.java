@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Chooses the directory into which snappy and zstd unpack their native libraries. Hardened hosts mount the temporary directory with
- * {@code noexec}, and others {@code /var}, so neither fits everywhere. lz4 falls back to Java. Stateless; blocks.
+ * {@code noexec}, and others {@code /var}, so neither fits everywhere. snappy and lz4 can fall back to slower Java code. Stateless; blocks.
  */
 final class NativeLibraries {
     private static final Logger LOG = LoggerFactory.getLogger(NativeLibraries.class);
@@ -50,7 +50,7 @@ final class NativeLibraries {
             removeLeftovers(own);
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of("snappy and zstd batches cannot be read, because neither " + temporary + " nor " + own
+            return Optional.of("zstd batches cannot be read, because neither " + temporary + " nor " + own
                     + " can hold native libraries (" + e
                     + "). Set -Djava.io.tmpdir in jvm.options to a writable directory"
                     + " without noexec, and restart the daemon");

@@ -69,15 +69,18 @@ final class NativeLibrariesTest {
 
     @Test
     void everyCodecWorksWithoutATemporaryDirectory() throws IOException {
-        assertThat(check(dir.resolve("data"))).contains("snappy: valid", "zstd: valid", "lz4: valid");
+        assertThat(check(dir.resolve("data")))
+                .contains("snappy: valid", "zstd: valid", "lz4: valid")
+                .doesNotContain("UnsatisfiedLinkError");
     }
 
     @Test
     void aLibraryThatCannotBeLoadedIsNotBlamedOnTheBatch() throws IOException {
         assertThat(check(unusable()))
                 .contains(
+                        "zstd batches cannot be read",
                         "can hold native libraries",
-                        "snappy: the daemon cannot load",
+                        "snappy: valid",
                         "zstd: the daemon cannot load",
                         "lz4: valid");
     }
