@@ -36,6 +36,12 @@ public record FromScratch(
         List<String> shortages,
         boolean unchecked,
         String setting) {
+    /** The detail that has the sizes of the affected topics. */
+    public static final String LOGS = "logs to replace";
+
+    /** The detail that names the hosts with too little space. */
+    public static final String SPACE = "space for salvages";
+
     public static final FromScratch NONE = new FromScratch(Set.of(), Map.of(), false, List.of(), false, "");
 
     /**
@@ -138,11 +144,11 @@ public record FromScratch(
     public Map<String, String> details() {
         Map<String, String> details = new TreeMap<>();
         if (bytes.size() > expired.size()) {
-            details.put("logs to replace", sized(bytes.keySet()));
+            details.put(LOGS, sized(bytes.keySet()));
         }
         if (!shortages.isEmpty() || unchecked) {
             details.put(
-                    "space for salvages",
+                    SPACE,
                     shortages.isEmpty() ? "not checked for every partition" : Texts.some(shortages) + "; " + remedy());
         }
         return details;

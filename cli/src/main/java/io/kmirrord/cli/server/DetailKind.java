@@ -2,6 +2,7 @@
 package io.kmirrord.cli.server;
 
 import io.kmirrord.cli.plan.CutDetails;
+import io.kmirrord.cli.plan.FromScratch;
 import io.kmirrord.cli.plan.StopDetails;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.view.StartEffects;
@@ -23,7 +24,7 @@ enum DetailKind {
     OTHER;
 
     static DetailKind of(String key, Visibility visible) {
-        if (key.equals(CutDetails.RECORDS)
+        if (Set.of(CutDetails.RECORDS, FromScratch.LOGS, FromScratch.SPACE).contains(key)
                 || StartEffects.partition(key).filter(visible::showsName).isPresent()) {
             return OWN;
         }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.fake.Surveys;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.plan.FromScratch;
 import io.kmirrord.cli.report.CheckReport;
 import io.kmirrord.cli.report.ErrorReport;
 import io.kmirrord.cli.report.ReadinessReport;
@@ -263,7 +264,16 @@ final class TeamReasonsTest extends ApiFixture {
         run("owner", "POST mirrors/west/failover {'yes':true,'drill':true,'timeout':'1ms'}", "drill");
         String preview = "POST mirrors/west/end-drill {'dryRun':true}";
 
-        respond(true, "would start orders", Map.of("would cut orders-0", "3 records"));
+        respond(
+                true,
+                "would start orders",
+                Map.of(
+                        "would cut orders-0",
+                        "3 records",
+                        FromScratch.LOGS,
+                        "orders (5 GB)",
+                        FromScratch.SPACE,
+                        "not checked"));
         assertThat(send("owner", preview).text())
                 .contains("end the drill of orders", "would start orders", "\"would cut orders-0\":\"3 records\"")
                 .doesNotContain(Disclosure.WITHHELD);
