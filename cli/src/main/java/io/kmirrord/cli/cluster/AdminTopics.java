@@ -118,6 +118,11 @@ final class AdminTopics implements TopicLookup {
     }
 
     @Override
+    public boolean listsEveryGroup() {
+        return LiveGroups.areAllListed(admin);
+    }
+
+    @Override
     public Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
         return UnstablePartitions.ends(admin, partitions);
     }

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
 import org.apache.kafka.clients.admin.DescribeShareGroupsOptions;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -22,9 +23,13 @@ import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds the groups whose members consume topics. Stateless; blocks for some seconds at most. */
 final class LiveGroups {
+    private static final Logger LOG = LoggerFactory.getLogger(LiveGroups.class);
     private static final int TIMEOUT_MS = 5_000;
 
     private LiveGroups() {}
@@ -38,6 +43,24 @@ final class LiveGroups {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CliException(ExitCode.INTERNAL, "interrupted while listing groups", e);
+        }
+    }
+
+    /** See {@link TopicLookup#listsEveryGroup}. */
+    static boolean areAllListed(Admin admin) {
+        try {
+            Set<AclOperation> allowed = admin.describeCluster(new DescribeClusterOptions()
+                            .includeAuthorizedOperations(true)
+                            .timeoutMs(TIMEOUT_MS))
+                    .authorizedOperations()
+                    .get();
+            return allowed != null && allowed.contains(AclOperation.DESCRIBE);
+        } catch (ExecutionException e) {
+            LOG.debug("failed to read the permissions on the cluster", e);
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CliException(ExitCode.INTERNAL, "interrupted while reading the permissions on the cluster", e);
         }
     }
 

@@ -53,6 +53,12 @@ public interface TopicLookup extends AutoCloseable {
      */
     Optional<Set<String>> liveGroups(Set<String> topics);
 
+    /**
+     * Returns whether {@link #liveGroups} is known to omit no group. Without DESCRIBE on the cluster, Kafka omits the groups that this
+     * principal may not describe, and reports no error. Blocks for some seconds at most.
+     */
+    boolean listsEveryGroup();
+
     /** Returns high watermarks. Partitions whose leader does not respond are left out. Blocks for some seconds at most. */
     Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions);
 

@@ -285,6 +285,11 @@ public final class FakeCluster {
         }
 
         @Override
+        public boolean listsEveryGroup() {
+            return true;
+        }
+
+        @Override
         public Optional<Set<String>> liveGroups(Set<String> names) {
             beforeListingGroups.run();
             return Optional.ofNullable(liveGroups)

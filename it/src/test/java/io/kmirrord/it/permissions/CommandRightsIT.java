@@ -9,16 +9,27 @@ import io.kmirrord.it.fixture.Records;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.security.AclCommands;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +91,57 @@ class CommandRightsIT {
             Console changed = create("east");
             isNamed(right, seen.out() + seen.err() + changed.err());
         });
+    }
+
+    /** Kafka omits from a listing the groups that a principal may not describe, and reports no error. */
+    @Test
+    @Order(3)
+    void theEndOfADrillWithoutTheSourceNeverOverlooksAConsumerSilently() {
+        create("west");
+        here.as(SecuredDestination.OPERATOR, "start", "west", "--topics", TOPIC);
+        Map<String, Object> client = here.client(SecuredDestination.APPLICATION);
+        client.putAll(Map.of("group.id", "readers", "auto.offset.reset", "earliest"));
+        try (KafkaConsumer<byte[], byte[]> consumer =
+                new KafkaConsumer<>(client, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            consumer.subscribe(List.of(TOPIC));
+            assertThat(consumer.poll(Duration.ofMinutes(2))).isNotEmpty();
+            operate(ExitCode.OK, "failover west --drill --yes");
+            source.node(1).kill();
+
+            assertThat(operate(ExitCode.OK, "end-drill west --dry-run").out())
+                    .contains("the active groups cannot be listed");
+
+            allowOperatorToDescribe(ResourceType.CLUSTER, "kafka-cluster");
+            assertThat(operate(ExitCode.OK, "end-drill west --dry-run").out())
+                    .contains("the active groups cannot be listed");
+
+            allowOperatorToDescribe(ResourceType.GROUP, "*");
+            assertThat(operate(ExitCode.REFUSED, "end-drill west --yes").err())
+                    .contains("readers", "--confirm-consumers");
+        }
+        assertThat(operate(ExitCode.OK, "end-drill west --yes").out()).doesNotContain("cannot be listed");
+        operate(ExitCode.OK, "failover west --yes");
+        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
+                here.client(SecuredDestination.APPLICATION), new ByteArraySerializer(), new ByteArraySerializer())) {
+            assertThat(producer.send(new ProducerRecord<>(TOPIC, new byte[1]))).succeedsWithin(Duration.ofMinutes(2));
+        }
+    }
+
+    private static Console operate(int exitCode, String line) {
+        Console result = here.as(SecuredDestination.OPERATOR, line.split(" ", -1));
+        assertThat(result.exitCode()).as(result.toString()).isEqualTo(exitCode);
+        return result;
+    }
+
+    private static void allowOperatorToDescribe(ResourceType type, String name) {
+        here.acls()
+                .put(new AclBinding(
+                        new ResourcePattern(type, name, PatternType.LITERAL),
+                        new AccessControlEntry(
+                                "User:" + SecuredDestination.OPERATOR,
+                                "*",
+                                AclOperation.DESCRIBE,
+                                AclPermissionType.ALLOW)));
     }
 
     private static Console create(String mirror) {

@@ -145,13 +145,18 @@ public record EndDrillRun(
         Function<StateView, Plan> decide =
                 view -> restart.withoutSource(view, start, run.carried().stamp());
         String next = failOver();
-        if (!confirmConsumers) {
-            requireNoConsumers(destination, plan);
-        }
+        List<String> warnings = confirmConsumers ? List.of() : checkConsumers(destination, plan);
         if (mode.dryRun()) {
-            return run.carried().run(destination, decide).withNext("run end-drill without --dry-run. Then, " + next);
+            return run.carried()
+                    .run(destination, decide)
+                    .with(warnings, Map.of())
+                    .withNext("run end-drill without --dry-run. Then, " + next);
         }
-        consent.require(call, VERB, destination.readToEnd(decide).steps());
+        consent.require(
+                call,
+                VERB,
+                Stream.concat(destination.readToEnd(decide).steps().stream(), warnings.stream())
+                        .toList());
         Plan written = destination.readToEnd(decide);
         run.carried().write(destination, written);
         Plan all = new Plan(
@@ -159,8 +164,9 @@ public record EndDrillRun(
                 written.records(),
                 Stream.concat(plan.started().stream(), written.goals().stream()).toList(),
                 written.notes());
-        ChangeReport report =
-                run.carried().await(destination, all, run.carried().waiter(destination), Map.of(), List.of());
+        ChangeReport report = run.carried()
+                .await(destination, all, run.carried().waiter(destination), Map.of(), List.of())
+                .with(warnings, Map.of());
         if (!report.allDone()) {
             return report.withNext("run end-drill again; until it succeeds, a failover can keep test records");
         }
@@ -174,13 +180,10 @@ public record EndDrillRun(
                         : next);
     }
 
-    /** Groups that cannot be listed only cause a warning, because the failover is waiting for this command. */
-    private void requireNoConsumers(Destination destination, EndDrillPlan plan) {
+    /** Rejects active groups. For groups that cannot be listed it returns a warning, because the failover is waiting for this command. */
+    private List<String> checkConsumers(Destination destination, EndDrillPlan plan) {
         Optional<Set<String>> live = destination.lookup().liveGroups(Set.copyOf(plan.stopped()));
-        if (live.isEmpty()) {
-            call.note("warning: the active groups cannot be listed; restart any consumer of "
-                    + Texts.some(plan.stopped()) + " afterwards, because it could skip or reread records");
-        } else if (!live.get().isEmpty()) {
+        if (live.isPresent() && !live.get().isEmpty()) {
             throw CliError.REFUSED_BY_DAEMON
                     .withRemedy(
                             "stop those consumers or pass --confirm-consumers",
@@ -190,6 +193,13 @@ public record EndDrillRun(
                             "")
                     .withReason(RefusalCode.ACTIVE_CONSUMERS.name());
         }
+        if (live.isPresent() && destination.lookup().listsEveryGroup()) {
+            return List.of();
+        }
+        return List.of(
+                "warning: the active groups cannot be listed, which needs their coordinators and DESCRIBE on the cluster and"
+                        + " the groups; restart any consumer of " + Texts.some(plan.stopped())
+                        + " afterwards, because it could skip or reread records");
     }
 
     private StartRun newRun(Destination destination) {
