@@ -12,11 +12,9 @@ import io.kmirrord.cli.io.Sizes;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.Rejection;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
@@ -100,28 +98,6 @@ final class DrillTest {
         assertThat(view.mirror("west").orElseThrow().started()).isEqualTo(PATTERNS);
     }
 
-    private void upgradeDaemons(long salvageRoom) {
-        List.copyOf(view.heartbeats().keySet())
-                .forEach(node -> cluster.state.seed(new StateRecord(
-                        new RecordKey.Heartbeat(node),
-                        new RecordValue.Heartbeat(
-                                9,
-                                "host-" + node,
-                                "0.6.0",
-                                true,
-                                FakeCluster.NOW_MS,
-                                "",
-                                null,
-                                List.of(Rehearsal.CAPABILITY),
-                                Map.of(),
-                                List.of(),
-                                List.of(),
-                                List.of(),
-                                Rehearsal.NONE,
-                                BridgeCondition.NONE,
-                                salvageRoom))));
-    }
-
     @Test
     void aDrillEndsWithoutItsSource() {
         run(ExitCode.OK, "failover west --drill");
@@ -141,7 +117,7 @@ final class DrillTest {
                 .as("older daemons need the source")
                 .contains("SOURCE_UNREACHABLE");
 
-        upgradeDaemons(0);
+        VerbFixture.upgradeDaemons(cluster, 0);
         cluster.liveGroups = null;
         assertThat(run(ExitCode.OK, "end-drill west --yes"))
                 .contains("`mirrorctl failover west`", "the active groups cannot be listed");
@@ -154,7 +130,7 @@ final class DrillTest {
         cluster.state.seed(new StateRecord(
                 new RecordKey.TombstoneHistory("west", "users", true), new TombstoneHistory(1, List.of(), 0, null, 1)));
         cluster.sizes.put(new TopicPartition("users", 0), 5L << 30);
-        upgradeDaemons(1L << 30);
+        VerbFixture.upgradeDaemons(cluster, 1L << 30);
         grantStarts();
 
         assertThat(run(ExitCode.REFUSED, "end-drill west --yes"))

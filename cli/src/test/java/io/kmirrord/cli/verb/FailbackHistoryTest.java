@@ -8,6 +8,7 @@ import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.cli.cluster.LogOffsets;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.Sizes;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -58,6 +59,24 @@ final class FailbackHistoryTest extends FailedOverClusters {
         west.obstacle = new Obstacle(Obstacle.Kind.UNKNOWN, "broker 2 is offline");
         assertThat(run(ExitCode.OK, "--cluster east plan failback west").out())
                 .contains("truncation not checked: orders-0 (broker 2 is offline)");
+    }
+
+    @Test
+    void aReplicationFromScratchIsRejectedUntilItsSalvageFits() {
+        west.obstacle = new Obstacle(Obstacle.Kind.FROM_SCRATCH, "broker 2 has compacted it");
+        west.sizes.put(ORDERS, 5L << 30);
+        String failback = "--cluster east failback west --confirm-loss 12 --yes --overwrite-local";
+        VerbFixture.upgradeDaemons(west, 1L << 30);
+        String shortage = "needs " + Sizes.text(5L << 30) + " and has " + Sizes.text(1L << 30);
+        assertThat(run(ExitCode.OK, "--cluster east plan failback west").out())
+                .as("west has no state topic yet")
+                .contains("not checked for every partition");
+        assertThat(run(ExitCode.REFUSED, failback).err()).contains(shortage, "salvage.scope=unreplicated");
+        assertThat(created(west)).isEmpty();
+        assertThat(run(ExitCode.OK, "--cluster east plan failback west").out()).containsIgnoringWhitespaces(shortage);
+
+        VerbFixture.upgradeDaemons(west, 6L << 30);
+        run(ExitCode.OK, failback);
     }
 
     @Test

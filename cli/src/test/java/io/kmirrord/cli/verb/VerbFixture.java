@@ -9,10 +9,13 @@ import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
@@ -83,5 +86,28 @@ final class VerbFixture {
                 .filter(type::isInstance)
                 .map(type::cast)
                 .toList();
+    }
+
+    /** Gives each daemon the heartbeat of 0.6.0, with this room in bytes. */
+    static void upgradeDaemons(FakeCluster cluster, long salvageRoom) {
+        List.of(1, 2)
+                .forEach(node -> cluster.state.seed(new StateRecord(
+                        new RecordKey.Heartbeat(node),
+                        new RecordValue.Heartbeat(
+                                9,
+                                "host-" + node,
+                                "0.6.0",
+                                true,
+                                FakeCluster.NOW_MS,
+                                "",
+                                null,
+                                List.of(Rehearsal.CAPABILITY),
+                                Map.of(),
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                Rehearsal.NONE,
+                                BridgeCondition.NONE,
+                                salvageRoom))));
     }
 }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -45,9 +46,22 @@ record UnevenSites(Site west, Site east, Path clustersFile) {
 
     static UnevenSites start(Clusters clusters, KafkaClusterBuilder ofWest, KafkaClusterBuilder ofEast)
             throws IOException {
+        return of(clusters, () -> Site.start(clusters, "west", threeBrokers(ofWest)), ofEast);
+    }
+
+    /** West has no state topic, like a cluster that has only ever been a source. */
+    static UnevenSites beforeFirstFailback(Clusters clusters) throws IOException {
+        return of(clusters, () -> Site.withoutStateTopic(clusters, "west", threeBrokers(cluster())), cluster());
+    }
+
+    private static KafkaClusterBuilder threeBrokers(KafkaClusterBuilder builder) {
+        return builder.brokers(3).property("min.insync.replicas", "2");
+    }
+
+    private static UnevenSites of(Clusters clusters, Supplier<Site> ofWest, KafkaClusterBuilder ofEast)
+            throws IOException {
         UnevenSites sites = clusters.both(
-                () -> clusters.manage(
-                        Site.start(clusters, "west", ofWest.brokers(3).property("min.insync.replicas", "2"))),
+                () -> clusters.manage(ofWest.get()),
                 () -> clusters.manage(Site.start(clusters, "east", ofEast)),
                 (west, east) -> new UnevenSites(west, east, clusters.dir().resolve("clusters.properties")));
         String west = sites.west.cluster().bootstrapServers();

@@ -9,8 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** A tmpfs mount whose size can change. Needs root. */
-record SmallVolume(Path dir) implements AutoCloseable {
-    static SmallVolume mount(Path dir, long bytes) {
+public record SmallVolume(Path dir) implements AutoCloseable {
+    public static SmallVolume mount(Path dir, long bytes) {
         run("mount", "-t", "tmpfs", "-o", "X-mount.mkdir,size=" + bytes, "kmirrord-test", dir.toString());
         return new SmallVolume(dir);
     }
@@ -19,7 +19,7 @@ record SmallVolume(Path dir) implements AutoCloseable {
         return dir.toFile().getUsableSpace();
     }
 
-    void leaveFree(long bytes) {
+    public void leaveFree(long bytes) {
         run("mount", "-o", "remount,size=" + (dir.toFile().getTotalSpace() - freeBytes() + bytes), dir.toString());
     }
 

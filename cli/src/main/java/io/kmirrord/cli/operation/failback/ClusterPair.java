@@ -160,6 +160,24 @@ public final class ClusterPair implements AutoCloseable {
                 liveGroups);
     }
 
+    /**
+     * Repeats the check of the space for salvages if the plan lacked a figure. Before a first failback, the returned cluster has no
+     * state topic in which its daemons could report their space.
+     *
+     * @throws CliException FROM_SCRATCH
+     */
+    void requireSpace(FailbackPlan plan, boolean overwriteLocal) {
+        FromScratch planned = plan.fromScratch();
+        if (planned.unchecked()) {
+            fromScratch(
+                            plan.direction(),
+                            plan.reverse(),
+                            planned.expired(),
+                            planned.bytes().keySet())
+                    .require(FailbackRun.VERB, call.mirror(), overwriteLocal);
+        }
+    }
+
     private FromScratch fromScratch(
             Direction direction,
             ReverseMirror reverse,
@@ -170,7 +188,7 @@ public final class ClusterPair implements AutoCloseable {
         }
         PairedCluster returned = of(direction.returned());
         Map<Integer, RecordValue.Heartbeat> daemons =
-                returned.hasState() ? returned.change(state -> state.read(StateView::heartbeats)) : Map.of();
+                returned.hasState() ? returned.change(state -> state.readToEnd(StateView::heartbeats)) : Map.of();
         Map<String, String> config = reverse.create()
                 .map(CreatePlan::config)
                 .orElseGet(() -> returned.change(state -> state.read(

@@ -61,6 +61,7 @@ public record FailbackRun(
         if (failed.isPresent()) {
             return failed.get();
         }
+        pair.requireSpace(plan, overwriteLocal);
         if (change.waits() && !confirmConsumers && !plan.consumersInTheWay().isEmpty()) {
             awaitConsumers(cluster, returned, plan);
         }
