@@ -3,6 +3,7 @@ package io.kmirrord.it.claims;
 
 import io.kmirrord.it.claims.Ledger.Position;
 import io.kmirrord.it.claims.Ledger.Written;
+import io.kmirrord.it.fixture.DiskSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
