@@ -6,9 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Keeps the {@link KeySpill}s of a few unfinished passes between their turns and across fetch errors. For one thread. */
 final class KeySpills implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(KeySpills.class);
+
     /** Including that of the running pass. */
     static final int MOST = 4;
 
@@ -32,6 +36,13 @@ final class KeySpills implements AutoCloseable {
     KeySpill of(PartitionId partition, Subject subject) {
         Kept before = kept.remove(partition);
         if (before != null && !before.subject().equals(subject)) {
+            if (!before.spill().isEmpty() && before.subject().sinceMs() == subject.sinceMs()) {
+                LOG.info(
+                        "{}: verification reads the keys again, because a leader or an ISR has changed from {} to {}",
+                        partition,
+                        before.subject(),
+                        subject);
+            }
             before.spill().close();
             before = null;
         }
