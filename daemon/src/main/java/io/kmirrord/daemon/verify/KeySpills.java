@@ -38,10 +38,10 @@ final class KeySpills implements AutoCloseable {
         if (before != null && !before.subject().equals(subject)) {
             if (!before.spill().isEmpty() && before.subject().sinceMs() == subject.sinceMs()) {
                 LOG.info(
-                        "{}: verification reads the keys again, because a leader or an ISR has changed from {} to {}",
-                        partition,
-                        before.subject(),
-                        subject);
+                        "mirror {}: the verification of partition {} of topic id {} reads the keys again, because a leader or an ISR has changed",
+                        partition.mirror(),
+                        partition.partition(),
+                        partition.topicId());
             }
             before.spill().close();
             before = null;

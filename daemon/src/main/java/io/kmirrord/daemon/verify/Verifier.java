@@ -7,6 +7,7 @@ import io.kmirrord.daemon.partition.MirrorPartition;
 import io.kmirrord.daemon.salvage.FreeSpace;
 import io.kmirrord.daemon.source.profile.ProfileException;
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -139,12 +140,8 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
                 .filter(one -> one.lagMs() < 0 || one.lagMs() > CAUGHT_UP.toMillis())
                 .map(ActorStatus::partition)
                 .collect(Collectors.toSet());
-        Map<String, List<VerifyPlan.Due>> due = Connections.await(parts.topic()
-                        .readToEnd(view -> VerifyPlan.due(
-                                view,
-                                copied.stream().map(ActorStatus::partition).toList(),
-                                lagging,
-                                nowMs)))
+        Map<String, List<VerifyPlan.Due>> due = Connections.await(
+                        parts.topic().readToEnd(view -> VerifyPlan.due(view, recorded(view, copied), lagging, nowMs)))
                 .stream()
                 .collect(
                         Collectors.groupingBy(one -> one.partition().id().mirror(), TreeMap::new, Collectors.toList()));
@@ -158,6 +155,15 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
         }
         results.write();
         return System.nanoTime() - end > 0 ? Duration.ZERO : SOON;
+    }
+
+    private static List<MirrorPartition> recorded(StateView view, List<ActorStatus> copied) {
+        return copied.stream()
+                .filter(one -> one.state() instanceof PartitionState.Led led
+                        && VerifyPlan.isRecorded(
+                                view, led.partition(), led.core().leaderEpoch()))
+                .map(ActorStatus::partition)
+                .toList();
     }
 
     /** Compares partitions of one mirror, at least one of them. */

@@ -145,6 +145,16 @@ final class VerifyPlan {
         return Suspicion.isVerifiedAutomatically(view, id);
     }
 
+    /**
+     * Returns whether a leadership has recorded the partition's state. A pass that started under an earlier record would take the new
+     * one for a change of the leader, and discard the keys that it has read.
+     */
+    static boolean isRecorded(StateView view, PartitionId id, int leaderEpoch) {
+        return view.partition(id)
+                .filter(state -> state.id().leaderEpoch() >= leaderEpoch)
+                .isPresent();
+    }
+
     /** Returns which of the partitions are to be compared, those last that could not be compared before, or were compared lately. */
     static List<Due> due(StateView view, Collection<MirrorPartition> copied, long nowMs) {
         return due(view, copied, Set.of(), nowMs);

@@ -206,6 +206,21 @@ final class VerifyPlanTest {
     }
 
     @Test
+    void aNewLeadershipWaitsForItsOwnRecord() {
+        assertThat(VerifyPlan.isRecorded(view, PARTITION.id(), 0)).isFalse();
+        mirror();
+        for (StateName state : List.of(StateName.MIRRORING, StateName.PAUSED)) {
+            state(state, GENERATION);
+            assertThat(VerifyPlan.isRecorded(view, PARTITION.id(), LEADER_EPOCH + 1))
+                    .as(state.name())
+                    .isFalse();
+            assertThat(VerifyPlan.isRecorded(view, PARTITION.id(), LEADER_EPOCH))
+                    .as(state.name())
+                    .isTrue();
+        }
+    }
+
+    @Test
     void passesBeginByThemselvesWhenTheLastOneIsOldEnough() {
         mirror("verify.interval", "7d", "verify.bytes.per.second", "5000");
         assertThat(due())
