@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.Health;
@@ -320,7 +321,8 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         Set<Integer> unreadable = parts.topic().unreadable();
         Set<MirrorPartition> requested = wanted.stream()
                 .filter(partition -> sources.isSettled(partition.id().mirror()))
-                .filter(partition -> LeadershipLookup.where(partition).stream().noneMatch(unreadable::contains))
+                .filter(partition ->
+                        StatePartitions.withMirror(partition.id()).stream().noneMatch(unreadable::contains))
                 .collect(Collectors.toUnmodifiableSet());
         if (requested.isEmpty()) {
             parts.node().schedule(this::reconcileAgain, CHECK_AGAIN);

@@ -52,15 +52,10 @@ final class LeadershipLookup {
         List<TopicIdPartition> ids =
                 partitions.stream().map(MirrorPartition::bridgeId).distinct().toList();
         Set<Integer> where = new HashSet<>();
-        partitions.forEach(partition -> where.addAll(where(partition)));
+        partitions.forEach(partition -> where.addAll(StatePartitions.withMirror(partition.id())));
         return ChunkedDescribe.withoutEpochs(parts.bridge(), ids)
                 .thenCompose(
                         description -> parts.topic().readToEnd(where, view -> join(partitions, view, description)));
-    }
-
-    /** Partitions of the state topic that hold what is known of a partition. */
-    static Set<Integer> where(MirrorPartition partition) {
-        return new HashSet<>(List.of(StatePartitions.of(partition.id().mirror()), StatePartitions.of(partition.id())));
     }
 
     private Map<MirrorPartition, Found> join(

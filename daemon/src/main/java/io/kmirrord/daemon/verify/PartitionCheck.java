@@ -87,6 +87,11 @@ final class PartitionCheck implements PartitionRun.Host {
                 results.put(due.record(due.ended(newest.hindered(why), absent, nowMs()), nowMs()));
             }
             return false;
+        } catch (RuntimeException e) {
+            // The pass keeps what it has found, and the other partitions come first in the next round.
+            LOG.warn("{}: not compared with the source yet", partition, e);
+            results.hindered(due, newest, e.toString(), nowMs());
+            return false;
         }
     }
 
@@ -234,9 +239,7 @@ final class PartitionCheck implements PartitionRun.Host {
         long nowMs = nowMs();
         List<VerifyPlan.Due> still = Connections.await(parts.topic()
                 .readToEnd(
-                        Set.of(
-                                StatePartitions.of(partition.id()),
-                                StatePartitions.of(partition.id().mirror())),
+                        StatePartitions.withMirror(partition.id()),
                         view -> VerifyPlan.due(view, List.of(partition), nowMs)));
         return still.stream()
                 .anyMatch(one ->

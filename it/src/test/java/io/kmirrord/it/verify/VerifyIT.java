@@ -12,7 +12,9 @@ import io.kmirrord.it.fixture.Metrics;
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.TopicSettings;
+import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.compare.LogBatch;
@@ -27,11 +29,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,9 +81,13 @@ class VerifyIT {
     }
 
     private static Console verify(String... arguments) {
+        return verify(fixture, arguments);
+    }
+
+    private static Console verify(MirrorFixture mirror, String... arguments) {
         String[] all = new String[arguments.length + 4];
         all[0] = "verify";
-        all[1] = fixture.mirror();
+        all[1] = mirror.mirror();
         System.arraycopy(arguments, 0, all, 2, arguments.length);
         all[all.length - 2] = "-o";
         all[all.length - 1] = "json";
@@ -114,7 +122,10 @@ class VerifyIT {
 
     /** Changes one bit under a running broker; the same call changes it back. */
     private static void flip(KafkaNode node, int batch, int at) throws IOException {
-        LogBatch found = LogBytes.batches(node, ORDERS).get(batch);
+        flip(LogBytes.batches(node, ORDERS).get(batch), at);
+    }
+
+    private static void flip(LogBatch found, int at) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(found.segment().toFile(), "rw")) {
             file.seek(found.position() + at);
             int before = file.read();
@@ -207,6 +218,44 @@ class VerifyIT {
                     .hasSize(3);
             assertThat(load.acknowledged()).isPositive();
         }
+    }
+
+    /** One partition in 50 has its state in the same partition of the state topic as its mirror. */
+    @Test
+    void aPartitionThatSharesTheStatePartitionOfItsMirrorIsVerified() throws Exception {
+        TopicPartition partition = new TopicPartition("sharing", 0);
+        Records.create(fixture.source(), partition.topic(), 1, 1);
+        Records.write(fixture.source(), partition, RECORDS, "sharing");
+        Uuid id = fixture.sourceOffsets()
+                .admin()
+                .describeTopics(List.of(partition.topic()))
+                .allTopicNames()
+                .get()
+                .values()
+                .iterator()
+                .next()
+                .topicId();
+        UUID topicId = new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits());
+        String name = IntStream.range(0, 10_000)
+                .mapToObj(i -> "sharing-" + i)
+                .filter(one -> StatePartitions.of(one) == StatePartitions.of(new PartitionId(one, topicId, 0)))
+                .findFirst()
+                .orElseThrow();
+        MirrorFixture sharing = MirrorFixture.between(CLUSTERS, name, fixture.source(), fixture.site(), Map.of());
+        sharing.startTopics(List.of(partition.topic()));
+        sharing.awaitMirrored(List.of(partition.topic()));
+        KafkaNode leader = sharing.destinationLeader(partition);
+        LogBatch batch = LogBytes.batches(leader, partition).get(0);
+
+        flip(batch, RECORD_AT);
+        try {
+            assertThat(differences(verify(sharing, "--timeout", "60s")))
+                    .containsExactly(
+                            "sharing-0 node " + leader.id() + " 0-9 damaged: the batch checksum does not match");
+        } finally {
+            flip(batch, RECORD_AT);
+        }
+        isEqual(verify(sharing));
     }
 
     @Test

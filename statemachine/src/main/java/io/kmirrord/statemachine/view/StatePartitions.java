@@ -4,6 +4,8 @@ package io.kmirrord.statemachine.view;
 import io.kmirrord.statemachine.PartitionId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
 
 /** Maps records to partitions of {@code __mirror_state}. Fixed for ever: test vectors hold it. */
 public final class StatePartitions {
@@ -26,6 +28,11 @@ public final class StatePartitions {
     /** Returns where everything else of a mirror lies. Its leader coordinates the mirror. */
     public static int of(String mirror) {
         return bucket(mirror.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the partitions that hold a mirror partition's states and its mirror. These can be the same partition. */
+    public static Set<Integer> withMirror(PartitionId id) {
+        return Set.copyOf(List.of(of(id), of(id.mirror())));
     }
 
     /** Returns where a record lies. */

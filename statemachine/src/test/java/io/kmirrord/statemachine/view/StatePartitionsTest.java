@@ -24,6 +24,19 @@ final class StatePartitionsTest {
     }
 
     @Test
+    void aMirrorPartitionCanShareThePartitionOfItsMirror() {
+        PartitionId sharing = IntStream.range(0, 5_000)
+                .mapToObj(partition -> new PartitionId("west", TOPIC, partition))
+                .filter(id -> StatePartitions.of(id) == 46)
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(StatePartitions.withMirror(sharing)).containsExactly(46);
+        assertThat(StatePartitions.withMirror(new PartitionId("west", TOPIC, 0)))
+                .containsExactlyInAnyOrder(27, 46);
+    }
+
+    @Test
     void partitionsOfOneTopicAreSpread() {
         int[] counts = new int[StatePartitions.COUNT];
         for (int partition = 0; partition < 50_000; partition++) {
