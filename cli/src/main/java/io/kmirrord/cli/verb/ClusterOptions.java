@@ -128,11 +128,11 @@ public final class ClusterOptions {
         return output.orElse(OutputFormat.TABLE);
     }
 
-    /** Returns the topics that are internal by these options. */
+    /** Returns the topics that are internal by these options. {@link #destination} rejects equal names. */
     Set<String> reserved() {
-        return Set.of(
+        return Set.copyOf(List.of(
                 stateTopic.orElse(StateTopicConfig.DEFAULT_STATE_TOPIC),
-                progressTopic.orElse(StateTopicConfig.DEFAULT_PROGRESS_TOPIC));
+                progressTopic.orElse(StateTopicConfig.DEFAULT_PROGRESS_TOPIC)));
     }
 
     private Optional<Path> commandConfig(Map<String, String> environment) {

@@ -340,6 +340,11 @@ final class OtherVerbsTest {
         refused(cluster, cluster.run("list", "--state-topic", "a b"), CliError.BAD_TOPIC_NAME, "'a b'");
         refused(
                 cluster,
+                cluster.run("start", "west", "--topics", "orders", "--state-topic", "__mirror_progress"),
+                CliError.BAD_TOPIC_NAME,
+                "are both '__mirror_progress'");
+        refused(
+                cluster,
                 cluster.run("list", "--command-config", dir.resolve("no").toString()),
                 CliError.BAD_FILE,
                 "does not exist");
