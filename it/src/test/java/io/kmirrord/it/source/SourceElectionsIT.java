@@ -33,6 +33,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -320,9 +321,18 @@ class SourceElectionsIT {
         assertThat(strict.mirrors()
                         .awaitFailed(strict.mirror(), story.partition.topic(), 1, FailureCode.SOURCE_DIVERGED, SOON))
                 .contains("the destination has epoch");
-        Console run =
-                Console.at(strict.destination(), "describe", strict.mirror(), "--topics", story.partition.topic());
-        assertThat(run.out()).containsIgnoringWhitespaces(SWITCH + "=true and run `mirrorctl recover");
+        // Both source brokers were down during the election. Until the next sync, that outage can displace the advice
+        // from the screen.
+        Awaitility.await()
+                .atMost(SOON)
+                .untilAsserted(() -> assertThat(Console.at(
+                                        strict.destination(),
+                                        "describe",
+                                        strict.mirror(),
+                                        "--topics",
+                                        story.partition.topic())
+                                .out())
+                        .containsIgnoringWhitespaces(SWITCH + "=true and run `mirrorctl recover"));
         assertThat(story.bytes()).isEqualTo(copy);
     }
 
