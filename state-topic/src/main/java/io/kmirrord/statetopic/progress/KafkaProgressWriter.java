@@ -4,8 +4,10 @@ package io.kmirrord.statetopic.progress;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.ProgressWriter;
 import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.codec.ProgressCodec;
 import io.kmirrord.statetopic.kafka.ClientSettings;
+import io.kmirrord.statetopic.kafka.FailureStreak;
 import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.statetopic.kafka.Threads;
@@ -14,7 +16,6 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -36,7 +37,7 @@ public final class KafkaProgressWriter implements ProgressWriter {
 
     private final ProgressCodec codec = new ProgressCodec();
     private final BlockingQueue<Figures> queue = new LinkedBlockingQueue<>(MAX_CALLS_WAITING);
-    private final AtomicBoolean failing = new AtomicBoolean();
+    private final FailureStreak failures = new FailureStreak();
     private final StateTopicConfig config;
     private final Thread runner;
     private volatile boolean closed;
@@ -92,15 +93,16 @@ public final class KafkaProgressWriter implements ProgressWriter {
 
     private void sent(@Nullable Exception error) {
         if (error == null) {
-            failing.set(false);
+            failures.end();
             return;
         }
-        if (!failing.getAndSet(true)) {
-            String topic = config.progressTopic();
+        String topic = config.progressTopic();
+        StateTopicException problem =
+                Problems.of(error, "writing to topic " + topic, "WRITE on topic " + topic, config);
+        if (failures.isNews(problem)) {
             LOG.warn(
-                    "Dropped a progress report; not logged again until a write succeeds: {}",
-                    Problems.of(error, "writing to topic " + topic, "WRITE on topic " + topic, config)
-                            .getMessage());
+                    "Dropped a progress report; this cause is not logged again until a write succeeds: {}",
+                    problem.getMessage());
         }
     }
 

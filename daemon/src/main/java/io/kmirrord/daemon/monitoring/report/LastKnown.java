@@ -4,6 +4,7 @@ package io.kmirrord.daemon.monitoring.report;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statetopic.PartitionProgress;
+import io.kmirrord.statetopic.kafka.FailureStreak;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,12 +28,12 @@ final class LastKnown {
     private final Function<Set<PartitionId>, CompletableFuture<Map<PartitionId, PartitionProgress>>> lookUp;
     private final Map<PartitionId, PartitionProgress> earlier = new HashMap<>();
     private final Set<PartitionId> searched = new HashSet<>();
+    private final FailureStreak failures = new FailureStreak();
 
     /** The partitions without offsets at the last check. */
     private Set<PartitionId> lacking = Set.of();
 
     private long nextSearchMs = Long.MIN_VALUE;
-    private boolean warned;
 
     LastKnown(
             EventQueue queue,
@@ -71,19 +72,19 @@ final class LastKnown {
         queue.then(lookUp.apply(wanted), (found, problem) -> {
             if (found == null) {
                 searched.removeAll(wanted);
-                if (!warned) {
+                if (problem != null && failures.isNews(problem)) {
                     LOG.warn(
                             "failed to read earlier progress, so the lag of unreachable sources is unknown; retrying: {}",
                             String.valueOf(problem));
                 }
             } else {
+                failures.end();
                 found.forEach((id, report) -> {
                     if (wanted.contains(id) && searched.contains(id) && report.sourceEnd() >= 0) {
                         earlier.put(id, report);
                     }
                 });
             }
-            warned = found == null;
             nextSearchMs = found == null ? monotonicMs + RETRY_MS : monotonicMs;
         });
     }
