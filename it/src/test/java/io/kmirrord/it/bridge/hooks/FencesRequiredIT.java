@@ -16,6 +16,7 @@ import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.BridgeJar;
 import io.kmirrord.testkit.process.Poll;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
@@ -61,7 +62,10 @@ final class FencesRequiredIT {
                 .as(() -> broker.logTail(30))
                 .isTrue();
         assertThat(broker.process().exitCode().orElse(-1)).isEqualTo(1);
-        assertThat(broker.logTail(30)).contains("this broker does not start", "[mirrored]");
+        // Other threads log until the JVM halts, so the reason need not be near the end.
+        assertThat(Files.readAllLines(broker.logFile()))
+                .filteredOn(line -> line.contains("this broker does not start"))
+                .anySatisfy(line -> assertThat(line).contains("[mirrored]"));
     }
 
     /** A bridge describes itself once per connection, so each attempt needs a new one. */

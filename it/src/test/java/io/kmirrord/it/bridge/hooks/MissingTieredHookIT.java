@@ -13,6 +13,7 @@ import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.cluster.KafkaVersion;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.BridgeJar;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +55,9 @@ final class MissingTieredHookIT {
                 .launch();
 
         BridgeCluster.until("the broker exits", () -> !broker.isAlive());
-        assertThat(broker.logTail(30)).contains("this broker does not start", "'tiered storage'", "[tiered]");
+        // Other threads log until the JVM halts, so the reason need not be near the end.
+        assertThat(Files.readAllLines(broker.logFile()))
+                .filteredOn(line -> line.contains("this broker does not start"))
+                .anySatisfy(line -> assertThat(line).contains("'tiered storage'", "[tiered]"));
     }
 }
