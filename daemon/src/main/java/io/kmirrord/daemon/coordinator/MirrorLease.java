@@ -90,6 +90,8 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     private final InSyncCheck inSync;
     private final ConsistentMirror consistent;
     private final Map<String, Rounds> rounds;
+    private final Supplier<@Nullable Duration> configCheck;
+    private final PeriodicCheck<?> beginnings;
     private final long startedNanos = System.nanoTime();
     /** Confined to the thread of questions. */
     private final Set<RecordKey.Request> served = new HashSet<>();
@@ -148,11 +150,13 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         topics.after(FIRST, discover);
         topics.after(FIRST, lineage);
         topics.after(FIRST, holds);
+        beginnings = new PeriodicCheck<>(calls, LostBeginnings.SUBJECT, new LostBeginnings(calls));
         scheduleChecks();
         inSync = new InSyncCheck(calls);
         topics.after(FIRST, regular("check of in-sync replicas", inSync::run));
         rounds.forEach((subject, sync) -> syncs.after(FIRST, regular("sync of " + subject, sync::next)));
-        watchDrift(configs);
+        configCheck = configCheck(configs);
+        drift.after(FIRST, request("check of topic configs", configCheck));
         precautions.after(ReadinessJob.TICK, regular("readiness report", readiness::run));
     }
 
@@ -161,7 +165,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         topics.after(FIRST, regular("check of tombstone retention", new SourceTombstones(calls)::run));
         drift.after(FIRST, request("check of failback deadlines", new FailbackDeadlines(calls)::run));
         for (PeriodicCheck<?> check : List.of(
-                new PeriodicCheck<>(calls, LostBeginnings.SUBJECT, new LostBeginnings(calls)),
+                beginnings,
                 new PeriodicCheck<>(calls, FewerReplicas.SUBJECT, new FewerReplicas(calls)),
                 new PeriodicCheck<>(calls, RpoEvidence.ORPHANED, new OrphanedLimits(calls)),
                 new PeriodicCheck<>(calls, LocalTopics.SUBJECT, new LocalTopics(calls)),
@@ -181,10 +185,9 @@ final class MirrorLease implements Coordinator, AutoCloseable {
                 new RepairedTopics(calls)::complete);
     }
 
-    private void watchDrift(ConfigSync configs) {
+    private Supplier<@Nullable Duration> configCheck(ConfigSync configs) {
         Task early = regular("sync of " + ConfigSync.SUBJECT, once(configs.rounds()::next));
-        drift.after(
-                FIRST, request("check of topic configs", () -> configs.drift().next(() -> syncs.soon(early))));
+        return () -> configs.drift().next(() -> syncs.soon(early));
     }
 
     /** Ends the lease: no job goes on beyond the call that it waits for. */
@@ -294,8 +297,8 @@ final class MirrorLease implements Coordinator, AutoCloseable {
 
     @Override
     public void serve(RecordKey.Request key, DaemonRequest.SurveyRequest request) {
-        questions.soon(request(
-                "survey", once(new SurveyJob(new Surveyor(calls, this::discoverNow), key, request)::run)));
+        SurveyJob survey = new SurveyJob(new Surveyor(calls, this::discoverNow), this::checkNow, key, request);
+        questions.soon(request("survey", once(survey::run)));
     }
 
     @Override
@@ -321,6 +324,15 @@ final class MirrorLease implements Coordinator, AutoCloseable {
                     return found;
                 },
                 work -> topics.soon(request("discovery of topics", once(work))));
+    }
+
+    /** Runs checks of the destination's topic configs and log start offsets that begin after this call. */
+    private CompletableFuture<Void> checkNow() {
+        return CompletableFuture.allOf(
+                CompletableFuture.supplyAsync(
+                        configCheck, work -> drift.soon(request("check of topic configs", once(work)))),
+                CompletableFuture.runAsync(
+                        beginnings::run, work -> topics.soon(request("check of " + beginnings.subject(), once(work)))));
     }
 
     private static Supplier<@Nullable Duration> once(Runnable work) {

@@ -203,6 +203,26 @@ class UndeclaredConfigsIT {
     }
 
     @Test
+    void aPlanKnowsAChangeThatImmediatelyPrecedesIt() {
+        mirror("recent", Map.of(), Duration.ZERO);
+        assertThat(blockingAPromotion("recent")).isEmpty();
+
+        east.set("recent", Map.of(POLICY, "compact"));
+        await("east compacts", () -> east.own("recent").containsKey(POLICY));
+        assertThat(blockingAPromotion("recent")).contains("RECORDS_REMOVED");
+        assertBlocked("promote recent", "RECORDS_REMOVED");
+    }
+
+    private static List<String> blockingAPromotion(String mirror) {
+        return json("--cluster east plan promote " + mirror)
+                .path("findings")
+                .valueStream()
+                .filter(finding -> finding.path("effect").asText().equals("BLOCKS"))
+                .map(finding -> finding.path("name").asText())
+                .toList();
+    }
+
+    @Test
     void aRevertedCompactionThatRemovedNothingEndsWithAVerification() {
         mirror("intact", Map.of(POLICY, "delete"), Duration.ZERO);
         east.set("intact", Map.of(POLICY, "compact"));

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
+import static io.kmirrord.daemon.shard.Calls.await;
+
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statemachine.codec.OutcomeParts;
@@ -13,9 +15,27 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Serves a request for live source offsets, and writes the outcome before the request expires. Blocks. */
-public record SurveyJob(Surveyor surveyor, RecordKey.Request key, DaemonRequest.SurveyRequest request) {
+/**
+ * Serves a request for live source offsets, and writes the outcome before the request expires. Blocks.
+ *
+ * @param checks starts, on other threads, the checks of the destination that can block a promotion
+ */
+public record SurveyJob(
+        Surveyor surveyor,
+        Supplier<CompletableFuture<Void>> checks,
+        RecordKey.Request key,
+        DaemonRequest.SurveyRequest request) {
+    private static final Logger LOG = LoggerFactory.getLogger(SurveyJob.class);
+
+    /** A failover may be waiting for the offsets, so the checks get only part of the remaining time. */
+    private static final int CHECKS_SHARE = 4;
+
     /** Time reserved for writing the outcome before the request expires. */
     private static final Duration MARGIN = Duration.ofSeconds(1);
 
@@ -31,12 +51,23 @@ public record SurveyJob(Surveyor surveyor, RecordKey.Request key, DaemonRequest.
         RecordValue.Outcome outcome;
         try {
             outcome = store(calls, surveyor.survey(request.topics(), limit).survey());
+            renewFindings(calls);
         } catch (RejectedException e) {
             outcome = e.outcome();
         } catch (NoAnswerException e) {
             outcome = DiffOutcome.refused("DESTINATION_UNREADABLE", String.valueOf(e.getMessage()));
         }
         calls.answer(key, outcome);
+    }
+
+    /** A promotion repeats these checks, so its plan must not rely on their last periodic result. */
+    private void renewFindings(MirrorCalls calls) {
+        long limitMs = Math.max(0, request.expiresMs() - calls.nowMs() - MARGIN.toMillis()) / CHECKS_SHARE;
+        try {
+            await(() -> checks.get().orTimeout(limitMs, TimeUnit.MILLISECONDS));
+        } catch (NoAnswerException e) {
+            LOG.debug("mirror {}: the plan uses the last periodic checks of the destination", calls.mirror(), e);
+        }
     }
 
     /** Writes one part at a time, so that the states of partitions do not wait behind megabytes. */

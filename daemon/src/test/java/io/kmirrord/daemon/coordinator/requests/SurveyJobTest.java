@@ -18,6 +18,7 @@ import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -124,6 +126,36 @@ final class SurveyJobTest {
     void aRecreatedSourceTopicIsNamed() {
         site.source.topic("a", B, 0);
         assertThat(reason(survey().get("a"))).isEqualTo(SourceSurvey.SOURCE_TOPIC_RECREATED);
+    }
+
+    @Test
+    void recordsThatTheDestinationHasJustLostAreReportedBeforeTheOutcome() {
+        TopicPartition partition = new TopicPartition("a", 0);
+        site.groups.log(partition, 50, 70);
+        source.young(partition, 20);
+
+        assertThat(request().done()).isTrue();
+
+        List<Skipped> reported = site.topic.ask(view -> view.syncReports("m").values().stream()
+                .flatMap(report -> report.skipped().stream())
+                .toList());
+        assertThat(reported).extracting(Skipped::reason).contains("BEGINNING_LOST");
+    }
+
+    @Test
+    void checksThatDoNotEndCostNoOffsets() {
+        RecordKey.Request key = new RecordKey.Request("m", "r");
+        Surveyor surveyor = new Surveyor(
+                site.calls(), () -> CompletableFuture.failedFuture(new IllegalStateException("no discovery")));
+
+        new SurveyJob(
+                        surveyor,
+                        CompletableFuture::new,
+                        key,
+                        new DaemonRequest.SurveyRequest(List.of(), site.clock.get() + 9_000))
+                .run();
+
+        assertThat(((RecordValue.Outcome) outcome("r").orElseThrow()).done()).isTrue();
     }
 
     @Test
