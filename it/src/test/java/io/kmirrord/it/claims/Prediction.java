@@ -58,6 +58,9 @@ record Prediction(String command, Console plan, Consumer<String> violation) {
                 .map(report::path)
                 .filter(texts -> texts.toString().contains("from scratch"))
                 .forEach(found::add);
+        Operator.elements(report.path("notes")).stream()
+                .filter(note -> note.asText().startsWith("would leave out "))
+                .forEach(found::add);
         return found;
     }
 }

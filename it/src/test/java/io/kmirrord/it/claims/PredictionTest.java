@@ -29,6 +29,14 @@ final class PredictionTest {
     }
 
     @Test
+    void aFailbackObjectsToTheTopicsThatItWouldLeaveOutAndToNoOtherTopicOfItsNotes() {
+        String plan = "{'notes':['would leave out orders: west has 3 partitions','the reverse mirror excludes users']}";
+        new Prediction("failback", new Console(0, plan.replace("'", "\""), ""), violations::add)
+                .checkTopics(List.of("orders", "users"));
+        assertThat(violations).singleElement().asString().contains("obstructed by users");
+    }
+
+    @Test
     void anObjectionToOneTopicPredictsNothingAboutAnother() {
         withFinding("BLOCKS").checkTopics(List.of("orders", "users"));
         assertThat(violations).singleElement().asString().contains("obstructed by users");
