@@ -11,6 +11,7 @@ import io.kmirrord.statemachine.codec.SurveyCodec;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.ObstacleLines;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -22,18 +23,29 @@ import java.util.Optional;
 /** Reads live source offsets through the mirror's coordinator, because mirrorctl cannot reach the source. For one thread. */
 public record LiveSource(Invocation call) {
     /**
+     * The coordinator's response.
+     *
+     * @param obstacles for which it would reject a promotion without waiting; releases up to 0.5.0 report none
+     */
+    public record Response(SurveyResult result, ObstacleLines obstacles) {
+        Response(SurveyResult.Unavailable why) {
+            this(why, ObstacleLines.NONE);
+        }
+    }
+
+    /**
      * Has the coordinator run discovery and read the offsets. Prints nothing. A missing response is a result, not an error.
      *
      * @param patterns empty: all topics that the mirror has or matches
      * @param timeout for the response
      */
-    public SurveyResult survey(Destination destination, TopicPatterns patterns, Duration timeout) {
+    public Response survey(Destination destination, TopicPatterns patterns, Duration timeout) {
         try {
             Optional<SurveyResult.Unavailable> unserved = unserved(destination, DaemonRequest.SurveyRequest.class);
-            return unserved.isPresent() ? unserved.get() : request(destination, patterns, timeout);
+            return unserved.isPresent() ? new Response(unserved.get()) : request(destination, patterns, timeout);
         } catch (CliException e) {
-            return new SurveyResult.Unavailable(
-                    SurveyResult.Cause.REJECTED, "the request for the source's offsets failed: " + e.detail());
+            return new Response(new SurveyResult.Unavailable(
+                    SurveyResult.Cause.REJECTED, "the request for the source's offsets failed: " + e.detail()));
         }
     }
 
@@ -58,17 +70,18 @@ public record LiveSource(Invocation call) {
                                 + heartbeat.daemonVersion() + ", which does not support this check of the source"));
     }
 
-    private SurveyResult request(Destination destination, TopicPatterns patterns, Duration timeout) {
+    private Response request(Destination destination, TopicPatterns patterns, Duration timeout) {
         return new Requests(call, destination, call.mirror(), timeout)
                 .call(
                         expiresMs -> new DaemonRequest.SurveyRequest(patterns.texts(), expiresMs),
                         Requests.Cleanup.PARTS,
                         "nothing was changed",
-                        (key, outcome) -> destination.read(view -> result(view, key, outcome)))
-                .orElseGet(() -> new SurveyResult.Unavailable(
+                        (key, outcome) -> new Response(
+                                destination.read(view -> result(view, key, outcome)), ObstacleLines.of(outcome)))
+                .orElseGet(() -> new Response(new SurveyResult.Unavailable(
                         SurveyResult.Cause.NO_RESPONSE,
                         "the mirror's coordinator did not report the source's offsets within "
-                                + Durations.text(timeout.toMillis())));
+                                + Durations.text(timeout.toMillis()))));
     }
 
     private static SurveyResult result(StateView view, RecordKey.Request key, RecordValue.Outcome outcome) {

@@ -17,6 +17,7 @@ import io.kmirrord.statemachine.assessment.MoveEffect;
 import io.kmirrord.statemachine.assessment.MoveTable;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.statemachine.view.ObstacleLines;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,6 +51,7 @@ import org.jspecify.annotations.Nullable;
  * @param missingTopics matching topics that are not replicated, or only in part
  * @param warnings other findings, and consequences of the operation
  * @param findings with their effects on the operation
+ * @param obstacles for which the comparison with the source would reject a promotion, whatever is accepted; null if none is known
  * @param assessed the mirror that the plan is about
  * @param notes the warnings that are neither findings nor about single topics
  */
@@ -70,6 +72,7 @@ public record PlanReport(
         List<String> missingTopics,
         List<String> warnings,
         List<MoveFinding> findings,
+        @Nullable List<String> obstacles,
         @JsonIgnore MirrorReport assessed,
         @JsonIgnore List<String> notes)
         implements Report {
@@ -84,6 +87,7 @@ public record PlanReport(
             String verb,
             MirrorReport mirror,
             List<MoveFinding> findings,
+            ObstacleLines obstacles,
             String destinationClusterId,
             Map<TopicPartition, Long> open,
             Heartbeats heartbeats,
@@ -143,8 +147,17 @@ public record PlanReport(
                         .flatMap(texts -> texts)
                         .toList(),
                 findings,
+                obstacles.lines().isEmpty() ? null : texts(obstacles),
                 mirror,
                 notes);
+    }
+
+    private static List<String> texts(ObstacleLines obstacles) {
+        List<String> texts = new ArrayList<>(obstacles.texts());
+        if (obstacles.omitted() > 0) {
+            texts.add("and " + Plural.of(obstacles.omitted(), "more obstacle"));
+        }
+        return texts;
     }
 
     private static Stream<String> texts(MirrorReport mirror, List<MoveFinding> findings) {
@@ -187,7 +200,7 @@ public record PlanReport(
                         !topic.desired().equals("STOPPED") && topic.reason().isEmpty())
                 .toList();
         Screen screen = new Screen(
-                verb + " " + mirror + (findings.stream().anyMatch(MoveFinding::blocks) ? " is blocked; it" : "")
+                verb + " " + mirror + (hasBlockingFinding() || obstacles != null ? " is blocked; it" : "")
                         + " would make " + Plural.of(present.size(), "topic") + " from cluster "
                         + (sourceClusterId == null ? "(unknown)" : sourceClusterId) + " writable in cluster "
                         + destinationClusterId,
@@ -213,6 +226,11 @@ public record PlanReport(
                         .toList(),
                 false);
         List<String> facts = new ArrayList<>();
+        // Most obstacles are also findings, which have their own rows.
+        if (obstacles != null && (all || !hasBlockingFinding())) {
+            facts.addAll(screen.some(
+                    obstacles.stream().map(text -> "blocked: " + text).toList()));
+        }
         notes.forEach(note -> facts.add("warning: " + note));
         facts.addAll(List.of(written(), transactions(), readiness(present, !waiting.isEmpty())));
         facts.addAll(screen.some(groups.stream()
@@ -226,6 +244,10 @@ public record PlanReport(
         screen.closing(isPromotion() ? "Not replicated" : LOST, lost(rows));
         screen.closing("Next", next());
         return screen.print();
+    }
+
+    private boolean hasBlockingFinding() {
+        return findings.stream().anyMatch(MoveFinding::blocks);
     }
 
     private boolean isPromotion() {
@@ -280,6 +302,9 @@ public record PlanReport(
     }
 
     private String next() {
+        if (obstacles != null && !hasBlockingFinding()) {
+            return "resolve what blocks the move, or select the other topics with --topics; --accept does not override it";
+        }
         if (isPromotion()) {
             return MoveFinding.unblocking(mirror, findings)
                     .orElse(

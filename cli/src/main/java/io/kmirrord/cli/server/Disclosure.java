@@ -113,6 +113,7 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
             // Those of describe are about the whole state topic.
             case "warnings" ->
                 parent.has("mirror") ? sentences(value) : quoting().sentences(value);
+            case "obstacles" -> quoting().sentences(value);
             case "notSynced" -> quoting().nested(value);
             // These are about another cluster's mirror, whose topics are not known here.
             case "onSource", "unfinishedSwitchovers" -> quoting().nested(value);

@@ -47,6 +47,7 @@ record Prediction(String command, Console plan, Consumer<String> violation) {
     private List<JsonNode> objections() {
         JsonNode report = Operator.json(plan);
         List<JsonNode> found = new ArrayList<>(Operator.elements(report.path("blocked")));
+        found.addAll(Operator.elements(report.path("obstacles")));
         if (report.has("error")) {
             found.add(report.path("error"));
         }

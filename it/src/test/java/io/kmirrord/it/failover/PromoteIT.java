@@ -182,6 +182,38 @@ class PromoteIT {
     }
 
     @Test
+    void thePlanNamesADeletedSourceTopicAndLaterWritesToAStoppedTopic() throws Exception {
+        MirrorFixture fixture = mirror("left");
+        for (String topic : List.of("left-gone", "left-early")) {
+            Records.create(source, topic, 1, 1);
+        }
+        run(0, "sync left");
+        fixture.awaitMirrored(List.of("left-gone", "left-early"));
+        run(0, "promote left --topics left-early --quiet-period 1s");
+        assertThat(run(0, "plan promote left").out()).doesNotContain("blocked");
+
+        Records.write(source, "left-early", 1, 3);
+        String behind = "left-early-0 is 3 offsets behind the source, and its topic was stopped earlier";
+        assertThat(run(0, "plan promote left").out()).contains("promote left is blocked", "blocked: " + behind);
+        assertThat(run(8, "promote left").err()).contains(behind);
+        run(0, "config left --add-exclude left-early");
+
+        try (Admin admin = source.admin()) {
+            admin.deleteTopics(List.of("left-gone")).all().get();
+        }
+        assertThat(run(8, "promote left").err()).contains("'left-gone'");
+        assertThat(run(0, "plan promote left -o json").json().path("obstacles"))
+                .singleElement()
+                .asString()
+                .contains("left-gone");
+        assertThat(run(0, "plan failover left -o json").json().has("obstacles")).isFalse();
+
+        assertThat(run(0, "plan promote left --topics left").out()).doesNotContain("blocked");
+        run(0, "promote left --topics left --quiet-period 1s");
+        Records.write(site.cluster(), "left", 1, 1);
+    }
+
+    @Test
     void historyThatTheOperatorSkippedIsNotLeftBehind() {
         Records.create(source, "latest", 1, 1);
         Records.write(source, "latest", 1, 200);

@@ -22,6 +22,7 @@ import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.survey.SurveyResult;
+import io.kmirrord.statemachine.view.ObstacleLines;
 import io.kmirrord.statetopic.OrderAdvice;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
@@ -38,14 +39,18 @@ public record MovePreview(Invocation call, DesiredStateVerb verb) {
     /** Short, because a failover may be waiting for the plan. */
     public static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(10);
 
+    private record Assessed(MirrorReport mirror, ObstacleLines obstacles) {}
+
     /** Returns the plan, in which the accepted findings do not block. */
     public PlanReport run(Destination destination, TopicPatterns patterns, Set<String> accepted) {
-        MirrorReport seen = assess(destination, patterns);
+        Assessed assessed = assess(destination, patterns);
+        MirrorReport seen = assessed.mirror();
         Heartbeats heartbeats = call.heartbeats(destination);
         return PlanReport.of(
                 verb.toString(),
                 seen,
                 MoveFinding.of(verb == DesiredStateVerb.PROMOTE ? Move.PROMOTE : Move.FAILOVER, seen, accepted),
+                verb == DesiredStateVerb.PROMOTE ? assessed.obstacles() : ObstacleLines.NONE,
                 destination.clusterId(),
                 destination.openTransactions(seen.led()),
                 heartbeats,
@@ -75,26 +80,25 @@ public record MovePreview(Invocation call, DesiredStateVerb verb) {
         return warnings;
     }
 
-    private MirrorReport assess(Destination destination, TopicPatterns patterns) {
+    private Assessed assess(Destination destination, TopicPatterns patterns) {
         Predicate<String> wanted = Snapshot.wanted(patterns);
         Observation seen = observe(destination, patterns);
         MirrorReport reported = MirrorReport.of(seen, wanted, seen.evidence(wanted));
         if (reported.evidence().partitions().stream().noneMatch(PartitionEvidence::isActive)
                 && !reported.assessment().has(FindingCode.TOPIC_MISSING)) {
-            return reported;
+            return new Assessed(reported, ObstacleLines.NONE);
         }
         if (reported.sourceAwaySince() != null) {
-            return MirrorReport.of(
-                    seen,
-                    wanted,
-                    lastKnown(
-                            destination, reported, "the source has not responded since " + reported.sourceAwaySince()));
+            Evidence known = lastKnown(
+                    destination, reported, "the source has not responded since " + reported.sourceAwaySince());
+            return new Assessed(MirrorReport.of(seen, wanted, known), ObstacleLines.NONE);
         }
-        SurveyResult result = new LiveSource(call).survey(destination, patterns, SURVEY_TIMEOUT);
+        LiveSource.Response response = new LiveSource(call).survey(destination, patterns, SURVEY_TIMEOUT);
+        SurveyResult result = response.result();
         // The survey takes time, and its discovery may have started topics.
         seen = observe(destination, patterns);
         Evidence evidence = seen.evidence(wanted);
-        return MirrorReport.of(
+        MirrorReport surveyed = MirrorReport.of(
                 seen,
                 wanted,
                 result instanceof SourceSurvey survey
@@ -103,6 +107,7 @@ public record MovePreview(Invocation call, DesiredStateVerb verb) {
                                 destination,
                                 MirrorReport.of(seen, wanted, evidence),
                                 "the source could not be queried: " + ((SurveyResult.Unavailable) result).text()));
+        return new Assessed(surveyed, response.obstacles());
     }
 
     private Observation observe(Destination destination, TopicPatterns patterns) {

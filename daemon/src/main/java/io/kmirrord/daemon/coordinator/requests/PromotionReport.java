@@ -57,11 +57,16 @@ final class PromotionReport {
                 ? "partitions that are not replicating cannot catch up: " + found
                         + ". Run `mirrorctl recover` or `mirrorctl resume` for them first, or omit their topics with --topics"
                 : (timedOut ? "timed out: " : "") + found;
-        List<ObstacleLines.Line> lines = sorted.stream()
-                .map(one -> new ObstacleLines.Line(one.cause(), line(one.text())))
-                .toList();
-        return new Outcome(
-                false, message, -1, 0, ObstacleLines.ranked(lines, IN_DETAILS).details(code));
+        return new Outcome(false, message, -1, 0, lines(sorted).details(code));
+    }
+
+    /** Returns as many of the obstacles as an outcome holds. */
+    static ObstacleLines lines(List<Obstacle> obstacles) {
+        return ObstacleLines.ranked(
+                obstacles.stream()
+                        .map(one -> new ObstacleLines.Line(one.cause(), line(one.text())))
+                        .toList(),
+                IN_DETAILS);
     }
 
     /**

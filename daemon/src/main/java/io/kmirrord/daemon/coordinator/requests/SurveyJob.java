@@ -5,16 +5,21 @@ import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.sync.diff.Reading;
 import io.kmirrord.statemachine.codec.OutcomeParts;
 import io.kmirrord.statemachine.codec.SurveyCodec;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.survey.SourceSurvey;
+import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -33,7 +38,7 @@ public record SurveyJob(
         DaemonRequest.SurveyRequest request) {
     private static final Logger LOG = LoggerFactory.getLogger(SurveyJob.class);
 
-    /** A failover may be waiting for the offsets, so the checks get only part of the remaining time. */
+    /** A failover may be waiting for the offsets, so each further check gets only part of the remaining time. */
     private static final int CHECKS_SHARE = 4;
 
     /** Time reserved for writing the outcome before the request expires. */
@@ -50,8 +55,7 @@ public record SurveyJob(
         Duration limit = left.compareTo(MARGIN.multipliedBy(2)) > 0 ? left.minus(MARGIN) : left.dividedBy(2);
         RecordValue.Outcome outcome;
         try {
-            outcome = store(calls, surveyor.survey(request.topics(), limit).survey());
-            renewFindings(calls);
+            outcome = respond(calls, surveyor.survey(request.topics(), limit));
         } catch (RejectedException e) {
             outcome = e.outcome();
         } catch (NoAnswerException e) {
@@ -60,29 +64,58 @@ public record SurveyJob(
         calls.answer(key, outcome);
     }
 
+    private RecordValue.Outcome respond(MirrorCalls calls, Surveyor.Surveyed surveyed) {
+        Map<String, String> details = new HashMap<>(OutcomeParts.announced(store(calls, surveyed.survey())));
+        renewFindings(calls);
+        List<Obstacle> obstacles = lastingObstacles(calls, surveyed);
+        if (!obstacles.isEmpty()) {
+            details.putAll(PromotionReport.lines(obstacles).details(ComparisonCode.LAG));
+        }
+        String message =
+                "read the offsets of " + Plural.of(surveyed.survey().topics().size(), "topic");
+        return new RecordValue.Outcome(true, message, -1, 0, details);
+    }
+
     /** A promotion repeats these checks, so its plan must not rely on their last periodic result. */
     private void renewFindings(MirrorCalls calls) {
-        long limitMs = Math.max(0, request.expiresMs() - calls.nowMs() - MARGIN.toMillis()) / CHECKS_SHARE;
         try {
-            await(() -> checks.get().orTimeout(limitMs, TimeUnit.MILLISECONDS));
+            await(() -> checks.get().orTimeout(share(calls).toMillis(), TimeUnit.MILLISECONDS));
         } catch (NoAnswerException e) {
             LOG.debug("mirror {}: the plan uses the last periodic checks of the destination", calls.mirror(), e);
         }
     }
 
-    /** Writes one part at a time, so that the states of partitions do not wait behind megabytes. */
-    private RecordValue.Outcome store(MirrorCalls calls, SourceSurvey survey) {
+    /** Returns the topics and partitions for which a promotion would be rejected without waiting; none if that is unknown. */
+    private List<Obstacle> lastingObstacles(MirrorCalls calls, Surveyor.Surveyed surveyed) {
+        Reading<List<Obstacle>> read = Reading.of(
+                () -> {
+                    RecordsLeft records =
+                            RecordsLeft.read(calls, surveyed.survey(), surveyed.facts(), PromotionCheck.BEFORE_STOP);
+                    return records.withoutReversed(calls).stream()
+                            .flatMap(topic -> records.of(topic).stream())
+                            .filter(obstacle -> obstacle.kind() != Obstacle.Kind.PASSING)
+                            .toList();
+                },
+                share(calls));
+        if (read.value() == null) {
+            LOG.debug("mirror {}: the plan lacks the obstacles of a promotion", calls.mirror(), read.problem());
+            return List.of();
+        }
+        return read.value();
+    }
+
+    private Duration share(MirrorCalls calls) {
+        return Duration.ofMillis(Math.max(1, (request.expiresMs() - calls.nowMs() - MARGIN.toMillis()) / CHECKS_SHARE));
+    }
+
+    /** Writes one part at a time, so that the states of partitions do not wait behind megabytes. Returns their number. */
+    private int store(MirrorCalls calls, SourceSurvey survey) {
         List<RecordValue.Outcome> parts =
                 OutcomeParts.split(CODEC.encode(survey), calls.state().nodeId(), survey.atMs());
         for (int number = 0; number < parts.size(); number++) {
             RecordKey part = new RecordKey.RequestOutcome(key.mirror(), OutcomeParts.id(key.requestId(), number));
             calls.state().write(List.of(new StateRecord(part, parts.get(number))));
         }
-        return new RecordValue.Outcome(
-                true,
-                "read the offsets of " + Plural.of(survey.topics().size(), "topic"),
-                -1,
-                0,
-                OutcomeParts.announced(parts.size()));
+        return parts.size();
     }
 }

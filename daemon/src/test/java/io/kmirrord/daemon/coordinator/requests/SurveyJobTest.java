@@ -16,6 +16,7 @@ import io.kmirrord.statemachine.codec.OutcomeParts;
 import io.kmirrord.statemachine.codec.SurveyCodec;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.ObstacleLines;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
@@ -140,6 +141,19 @@ final class SurveyJobTest {
                 .flatMap(report -> report.skipped().stream())
                 .toList());
         assertThat(reported).extracting(Skipped::reason).contains("BEGINNING_LOST");
+    }
+
+    @Test
+    void lagIsNoObstacleOfAPromotion() {
+        assertThat(ObstacleLines.of(request())).isEqualTo(ObstacleLines.NONE);
+    }
+
+    @Test
+    void aRecreatedSourceTopicIsAnObstacleOfAPromotion() {
+        site.source.topic("a", B, 0);
+        RecordValue.Outcome outcome = request();
+        assertThat(outcome.done()).isTrue();
+        assertThat(ObstacleLines.of(outcome).texts()).singleElement().asString().contains("topic 'a'");
     }
 
     @Test
