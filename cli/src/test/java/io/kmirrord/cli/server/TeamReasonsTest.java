@@ -16,10 +16,13 @@ import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.codec.OutcomeParts;
 import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.view.BridgeCondition;
+import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.ObstacleLines;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecoveryCause;
@@ -31,6 +34,7 @@ import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.SourceProbe;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -116,6 +120,20 @@ final class TeamReasonsTest extends ApiFixture {
                 .contains("orders", RecoveryCause.LAG.text())
                 .doesNotContain("salaries")
                 .doesNotContain(HIDDEN);
+    }
+
+    @Test
+    void aTeamLearnsThatAPromotionHasAnObstacleButNotItsNames() {
+        ObstacleLines obstacles = new ObstacleLines(List.of(new ObstacleLines.Line("cause", QUOTE)), 0);
+        Map<String, String> details = new HashMap<>(OutcomeParts.announced(1));
+        details.putAll(obstacles.details(ComparisonCode.LAG));
+        Surveys.coordinate(cluster);
+        respond(true, "read", details);
+
+        Reply reply = send("owner", "GET mirrors/west/plans/promote");
+        assertThat(reply.body().path("obstacles")).map(JsonNode::asText).containsExactly(Disclosure.WITHHELD);
+        assertThat(reply.text()).doesNotContain(HIDDEN);
+        assertThat(send("admin", "GET mirrors/west/plans/promote").text()).contains(QUOTE);
     }
 
     @Test
