@@ -32,14 +32,18 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Consumers find at the destination the place that they had at the source. */
 @Tag("sync")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GroupOffsetsIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final Map<String, String> OFTEN = Map.of("groups.sync.interval.ms", "300");
@@ -355,7 +359,9 @@ class GroupOffsetsIT {
         assertThat(here.offset("mixed", local)).isEqualTo(7);
     }
 
+    /** Runs last: the coordinators move back some time after it, possibly to a daemon that the next test has suspended. */
     @Test
+    @Order(Integer.MAX_VALUE)
     @DisplayName("Stale group offsets: a daemon that slept while its topics were stopped moves no group when it wakes")
     void aDaemonThatSleptMovesNoGroup() {
         TopicPartition partition = first("asleep");
