@@ -58,10 +58,11 @@ public record AclReader(
 
     private AclRound compare(AclFacts facts, AclSettings settings) {
         AclScope scope = new AclScope(settings);
-        AclAnswer here = await(destination::read);
         SourceAcls requested = source.get();
         AclAnswer there = await(requested.acls()::read);
         requireSource(facts, there);
+        // Read last: an ACL that an operator added here while the source responded would count as the sync's own.
+        AclAnswer here = await(destination::read);
         Set<AclBinding> local = here.acls();
         Set<AclBinding> remote = there.acls();
         if (local == null || remote == null) {

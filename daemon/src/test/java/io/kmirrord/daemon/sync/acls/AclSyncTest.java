@@ -126,6 +126,19 @@ final class AclSyncTest {
     }
 
     @Test
+    void aclsThatAnOperatorAddsWhileTheSourceRespondsRemainTheDestinationsOwn() {
+        source.put(A, DENY);
+        source.onRead(() -> here.put(A, DENY));
+        round();
+        source.onRead(() -> {});
+
+        source.take(A, DENY);
+        round();
+
+        assertThat(here.present()).containsExactlyInAnyOrder(A, DENY);
+    }
+
+    @Test
     void theNextCoordinatorKnowsWhatTheFormerOneAdded() {
         source.put(A);
         round();
