@@ -11,7 +11,7 @@ import io.kmirrord.statemachine.codec.SurveyCodec;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.ObstacleLines;
+import io.kmirrord.statemachine.view.PromotionOutlook;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -22,14 +22,10 @@ import java.util.Optional;
 
 /** Reads live source offsets through the mirror's coordinator, because mirrorctl cannot reach the source. For one thread. */
 public record LiveSource(Invocation call) {
-    /**
-     * The coordinator's response.
-     *
-     * @param obstacles for which it would reject a promotion without waiting; releases up to 0.5.0 report none
-     */
-    public record Response(SurveyResult result, ObstacleLines obstacles) {
+    /** The coordinator's response. */
+    public record Response(SurveyResult result, PromotionOutlook promotion) {
         Response(SurveyResult.Unavailable why) {
-            this(why, ObstacleLines.NONE);
+            this(why, PromotionOutlook.NONE);
         }
     }
 
@@ -77,7 +73,7 @@ public record LiveSource(Invocation call) {
                         Requests.Cleanup.PARTS,
                         "nothing was changed",
                         (key, outcome) -> new Response(
-                                destination.read(view -> result(view, key, outcome)), ObstacleLines.of(outcome)))
+                                destination.read(view -> result(view, key, outcome)), PromotionOutlook.of(outcome)))
                 .orElseGet(() -> new Response(new SurveyResult.Unavailable(
                         SurveyResult.Cause.NO_RESPONSE,
                         "the mirror's coordinator did not report the source's offsets within "

@@ -16,6 +16,7 @@ import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.assessment.MoveEffect;
 import io.kmirrord.statemachine.assessment.MoveTable;
 import io.kmirrord.statemachine.assessment.SyncReason;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.ObstacleLines;
 import io.kmirrord.statemachine.view.Skipped;
@@ -147,17 +148,9 @@ public record PlanReport(
                         .flatMap(texts -> texts)
                         .toList(),
                 findings,
-                obstacles.lines().isEmpty() ? null : texts(obstacles),
+                obstacles.lines().isEmpty() ? null : new NameList(obstacles.texts(), obstacles.omitted()).lines(),
                 mirror,
                 notes);
-    }
-
-    private static List<String> texts(ObstacleLines obstacles) {
-        List<String> texts = new ArrayList<>(obstacles.texts());
-        if (obstacles.omitted() > 0) {
-            texts.add("and " + Plural.of(obstacles.omitted(), "more obstacle"));
-        }
-        return texts;
     }
 
     private static Stream<String> texts(MirrorReport mirror, List<MoveFinding> findings) {

@@ -6,12 +6,14 @@ import io.kmirrord.statemachine.codec.SurveyCodec;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.PromotionOutlook;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -51,6 +53,11 @@ public final class Surveys {
 
     /** Returns the coordinator's response to a record; nothing unless it is a request for source offsets. */
     public static List<StateRecord> response(StateRecord record, SourceSurvey survey) {
+        return response(record, survey, PromotionOutlook.NONE);
+    }
+
+    /** The same with a prediction for a promotion. */
+    public static List<StateRecord> response(StateRecord record, SourceSurvey survey, PromotionOutlook promotion) {
         if (!(record.key() instanceof RecordKey.Request key && record.value() instanceof DaemonRequest.SurveyRequest)) {
             return List.of();
         }
@@ -60,9 +67,11 @@ public final class Surveys {
                     new RecordKey.RequestOutcome(key.mirror(), OutcomeParts.id(key.requestId(), records.size())),
                     part));
         }
+        Map<String, String> details = new HashMap<>(promotion.details());
+        details.putAll(OutcomeParts.announced(records.size()));
         records.add(new StateRecord(
                 new RecordKey.RequestOutcome(key.mirror(), key.requestId()),
-                new RecordValue.Outcome(true, "read", 1, survey.atMs(), OutcomeParts.announced(records.size()))));
+                new RecordValue.Outcome(true, "read", 1, survey.atMs(), details)));
         return records;
     }
 }

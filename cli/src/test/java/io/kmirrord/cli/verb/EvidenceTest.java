@@ -17,6 +17,8 @@ import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.ObstacleLines;
+import io.kmirrord.statemachine.view.PromotionOutlook;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Rehearsal;
@@ -262,6 +264,19 @@ final class EvidenceTest {
         assertThat(out("plan failover west"))
                 .contains("now: 5000 records", "stop them first if possible: users", "exactly-once")
                 .doesNotContain("at least", " 0 B");
+    }
+
+    @Test
+    void aPlanOfAPromotionSaysThatItsChecksAreIncomplete() throws IOException {
+        String warning = "could not complete the checks of a promotion";
+        sourceHas(Map.of());
+        assertThat(out("plan promote west")).doesNotContain(warning);
+
+        SourceSurvey survey = new SourceSurvey(Map.of("users", surveyed("users", null, 100, 100)), NOW_MS);
+        cluster.state.react(record -> Surveys.response(record, survey, new PromotionOutlook(ObstacleLines.NONE, true)));
+        assertThat(out("plan promote west")).contains(warning);
+        assertThat(json("plan promote west").path("warnings").toString()).contains(warning);
+        assertThat(out("plan failover west")).doesNotContain(warning);
     }
 
     @Test

@@ -37,6 +37,7 @@ public final class FakeTopics implements SourceAccess {
     private String clusterId = "source";
     private SourcePolicy policy = SourcePolicy.EVERYTHING;
     private @Nullable RuntimeException failure;
+    private @Nullable RuntimeException upstreamFailure;
 
     /** Its groups, configs and ACLs. */
     public FakeAdmin admin() {
@@ -129,6 +130,11 @@ public final class FakeTopics implements SourceAccess {
         upstream.values().removeIf(List::isEmpty);
     }
 
+    /** Lets only the requests for the source's own mirrors fail. */
+    public synchronized void failUpstream(RuntimeException reason) {
+        upstreamFailure = reason;
+    }
+
     /** What it says of mirrors of its own from here, for every partition. */
     public synchronized void position(SourcePosition said) {
         position = said;
@@ -148,6 +154,9 @@ public final class FakeTopics implements SourceAccess {
     public synchronized CompletableFuture<Map<String, List<Hop>>> upstream(String mirror, Map<String, UUID> asked) {
         if (failure != null) {
             return CompletableFuture.failedFuture(failure);
+        }
+        if (upstreamFailure != null) {
+            return CompletableFuture.failedFuture(upstreamFailure);
         }
         Map<String, List<Hop>> found = new TreeMap<>(upstream);
         found.keySet().retainAll(asked.keySet());

@@ -23,6 +23,7 @@ import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.ObstacleLines;
+import io.kmirrord.statemachine.view.PromotionOutlook;
 import io.kmirrord.statetopic.OrderAdvice;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
@@ -39,7 +40,11 @@ public record MovePreview(Invocation call, DesiredStateVerb verb) {
     /** Short, because a failover may be waiting for the plan. */
     public static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(10);
 
-    private record Assessed(MirrorReport mirror, ObstacleLines obstacles) {}
+    private static final String UNCHECKED =
+            "the coordinator could not complete the checks of a promotion, so promote can be rejected"
+                    + " for a reason that this plan does not show. Run the plan again; the coordinator's log has the cause";
+
+    private record Assessed(MirrorReport mirror, PromotionOutlook promotion) {}
 
     /** Returns the plan, in which the accepted findings do not block. */
     public PlanReport run(Destination destination, TopicPatterns patterns, Set<String> accepted) {
@@ -50,11 +55,17 @@ public record MovePreview(Invocation call, DesiredStateVerb verb) {
                 verb.toString(),
                 seen,
                 MoveFinding.of(verb == DesiredStateVerb.PROMOTE ? Move.PROMOTE : Move.FAILOVER, seen, accepted),
-                verb == DesiredStateVerb.PROMOTE ? assessed.obstacles() : ObstacleLines.NONE,
+                verb == DesiredStateVerb.PROMOTE ? assessed.promotion().obstacles() : ObstacleLines.NONE,
                 destination.clusterId(),
                 destination.openTransactions(seen.led()),
                 heartbeats,
-                verb == DesiredStateVerb.PROMOTE ? List.of() : warnings(destination, seen, patterns));
+                verb == DesiredStateVerb.PROMOTE
+                        ? warnings(assessed.promotion())
+                        : warnings(destination, seen, patterns));
+    }
+
+    private static List<String> warnings(PromotionOutlook promotion) {
+        return promotion.incomplete() ? List.of(UNCHECKED) : List.of();
     }
 
     private List<String> warnings(Destination destination, MirrorReport seen, TopicPatterns patterns) {
@@ -86,12 +97,12 @@ public record MovePreview(Invocation call, DesiredStateVerb verb) {
         MirrorReport reported = MirrorReport.of(seen, wanted, seen.evidence(wanted));
         if (reported.evidence().partitions().stream().noneMatch(PartitionEvidence::isActive)
                 && !reported.assessment().has(FindingCode.TOPIC_MISSING)) {
-            return new Assessed(reported, ObstacleLines.NONE);
+            return new Assessed(reported, PromotionOutlook.NONE);
         }
         if (reported.sourceAwaySince() != null) {
             Evidence known = lastKnown(
                     destination, reported, "the source has not responded since " + reported.sourceAwaySince());
-            return new Assessed(MirrorReport.of(seen, wanted, known), ObstacleLines.NONE);
+            return new Assessed(MirrorReport.of(seen, wanted, known), PromotionOutlook.NONE);
         }
         LiveSource.Response response = new LiveSource(call).survey(destination, patterns, SURVEY_TIMEOUT);
         SurveyResult result = response.result();
@@ -107,7 +118,7 @@ public record MovePreview(Invocation call, DesiredStateVerb verb) {
                                 destination,
                                 MirrorReport.of(seen, wanted, evidence),
                                 "the source could not be queried: " + ((SurveyResult.Unavailable) result).text()));
-        return new Assessed(surveyed, response.obstacles());
+        return new Assessed(surveyed, response.promotion());
     }
 
     private Observation observe(Destination destination, TopicPatterns patterns) {

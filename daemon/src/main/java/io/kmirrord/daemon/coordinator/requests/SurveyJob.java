@@ -10,9 +10,10 @@ import io.kmirrord.statemachine.codec.OutcomeParts;
 import io.kmirrord.statemachine.codec.SurveyCodec;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.survey.SourceSurvey;
-import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
+import io.kmirrord.statemachine.view.ObstacleLines;
+import io.kmirrord.statemachine.view.PromotionOutlook;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -66,27 +68,31 @@ public record SurveyJob(
 
     private RecordValue.Outcome respond(MirrorCalls calls, Surveyor.Surveyed surveyed) {
         Map<String, String> details = new HashMap<>(OutcomeParts.announced(store(calls, surveyed.survey())));
-        renewFindings(calls);
-        List<Obstacle> obstacles = lastingObstacles(calls, surveyed);
-        if (!obstacles.isEmpty()) {
-            details.putAll(PromotionReport.lines(obstacles).details(ComparisonCode.LAG));
-        }
+        boolean renewed = renewFindings(calls);
+        Optional<ObstacleLines> obstacles = lastingObstacles(calls, surveyed).map(PromotionReport::lines);
+        details.putAll(
+                new PromotionOutlook(obstacles.orElse(ObstacleLines.NONE), !renewed || obstacles.isEmpty()).details());
         String message =
                 "read the offsets of " + Plural.of(surveyed.survey().topics().size(), "topic");
         return new RecordValue.Outcome(true, message, -1, 0, details);
     }
 
-    /** A promotion repeats these checks, so its plan must not rely on their last periodic result. */
-    private void renewFindings(MirrorCalls calls) {
+    /** A promotion repeats these checks, so its plan must not rely on their last periodic result. Returns whether they ended. */
+    private boolean renewFindings(MirrorCalls calls) {
         try {
             await(() -> checks.get().orTimeout(share(calls).toMillis(), TimeUnit.MILLISECONDS));
+            return true;
         } catch (NoAnswerException e) {
-            LOG.debug("mirror {}: the plan uses the last periodic checks of the destination", calls.mirror(), e);
+            LOG.info(
+                    "mirror {}: a plan uses the last periodic checks of the destination: {}",
+                    calls.mirror(),
+                    e.reason().toString());
+            return false;
         }
     }
 
-    /** Returns the topics and partitions for which a promotion would be rejected without waiting; none if that is unknown. */
-    private List<Obstacle> lastingObstacles(MirrorCalls calls, Surveyor.Surveyed surveyed) {
+    /** Returns the topics and partitions for which a promotion would be rejected without waiting; empty if that is unknown. */
+    private Optional<List<Obstacle>> lastingObstacles(MirrorCalls calls, Surveyor.Surveyed surveyed) {
         Reading<List<Obstacle>> read = Reading.of(
                 () -> {
                     RecordsLeft records =
@@ -98,10 +104,12 @@ public record SurveyJob(
                 },
                 share(calls));
         if (read.value() == null) {
-            LOG.debug("mirror {}: the plan lacks the obstacles of a promotion", calls.mirror(), read.problem());
-            return List.of();
+            LOG.info(
+                    "mirror {}: a plan lacks the obstacles of a promotion: {}",
+                    calls.mirror(),
+                    String.valueOf(read.problem()));
         }
-        return read.value();
+        return Optional.ofNullable(read.value());
     }
 
     private Duration share(MirrorCalls calls) {

@@ -17,6 +17,7 @@ import io.kmirrord.statemachine.codec.SurveyCodec;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.ObstacleLines;
+import io.kmirrord.statemachine.view.PromotionOutlook;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
@@ -145,7 +146,7 @@ final class SurveyJobTest {
 
     @Test
     void lagIsNoObstacleOfAPromotion() {
-        assertThat(ObstacleLines.of(request())).isEqualTo(ObstacleLines.NONE);
+        assertThat(PromotionOutlook.of(request())).isEqualTo(PromotionOutlook.NONE);
     }
 
     @Test
@@ -157,7 +158,18 @@ final class SurveyJobTest {
     }
 
     @Test
-    void checksThatDoNotEndCostNoOffsets() {
+    void obstaclesThatCannotBeReadAreUnknown() {
+        site.states.desired("m", "a", A, 7, 1, Desired.STOPPED);
+        site.source.failUpstream(new IllegalStateException("no response"));
+
+        RecordValue.Outcome outcome = request();
+
+        assertThat(outcome.done()).isTrue();
+        assertThat(PromotionOutlook.of(outcome)).isEqualTo(new PromotionOutlook(ObstacleLines.NONE, true));
+    }
+
+    @Test
+    void checksThatDoNotEndCostNoOffsetsAndAreReported() {
         RecordKey.Request key = new RecordKey.Request("m", "r");
         Surveyor surveyor = new Surveyor(
                 site.calls(), () -> CompletableFuture.failedFuture(new IllegalStateException("no discovery")));
@@ -169,7 +181,9 @@ final class SurveyJobTest {
                         new DaemonRequest.SurveyRequest(List.of(), site.clock.get() + 9_000))
                 .run();
 
-        assertThat(((RecordValue.Outcome) outcome("r").orElseThrow()).done()).isTrue();
+        RecordValue.Outcome outcome = (RecordValue.Outcome) outcome("r").orElseThrow();
+        assertThat(outcome.done()).isTrue();
+        assertThat(PromotionOutlook.of(outcome).incomplete()).isTrue();
     }
 
     @Test
