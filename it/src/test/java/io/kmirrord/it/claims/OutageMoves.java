@@ -37,6 +37,8 @@ final class OutageMoves {
     /** Null while the standby mirrors the active cluster. */
     private @Nullable Counts stop;
 
+    private boolean inDrill;
+
     OutageMoves(OutageScenario scenario, OutageFlow flow, Traffic traffic, ReplicaAudit audit) {
         this.scenario = scenario;
         this.flow = flow;
@@ -50,6 +52,9 @@ final class OutageMoves {
     }
 
     void perform(Move move) {
+        if (inDrill) {
+            checkCompactionIsSuspended();
+        }
         switch (move) {
             case DRILL -> open(List.of("--drill"));
             case FAILOVER -> {
@@ -60,8 +65,23 @@ final class OutageMoves {
             case FAILBACK -> failback();
             case SWITCHOVER -> switchover();
         }
+        inDrill = move == Move.DRILL;
         if (!isMirroring()) {
-            traffic.diverge(flow.standby());
+            traffic.diverge(flow.standby(), inDrill);
+        }
+    }
+
+    /** The active cluster has compacted its tables since the drill's writes, so the standby's cleaners had the time too. */
+    private void checkCompactionIsSuspended() {
+        for (TopicPartition partition : flow.standby().partitions().keySet()) {
+            if (scenario.isCompacted(partition.topic())) {
+                long fork = requireNonNull(stop).fork(partition);
+                long cleaned = flow.standby().cleanedTo(partition);
+                if (cleaned > fork) {
+                    flow.violation("a cleaner has reached offset %d of %s during a drill that started at %d"
+                            .formatted(cleaned, partition, fork));
+                }
+            }
         }
     }
 

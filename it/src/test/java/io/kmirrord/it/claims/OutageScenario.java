@@ -54,7 +54,7 @@ record OutageScenario(long seed, List<Move> moves, Outage west, Outage east, Set
     enum Twist {
         /** A transaction is open at each failover and drill. */
         OPEN_TRANSACTION,
-        /** The log cleaner passes the records that must be truncated. */
+        /** The log cleaner passes the records that must be truncated, unless a drill suspends it. */
         COMPACTED_TAIL
     }
 

@@ -76,6 +76,10 @@ final class OutageScenarioTest {
                 "a late raise hides an expired tombstone from a failback",
                 one -> one.expiry() == OutageScenario.Expiry.RAISED_TOO_LATE
                         && one.moves().contains(Move.FAILBACK),
+                "the cleaner could remove the test records of a drill",
+                one -> one.moves().contains(Move.DRILL)
+                        && one.diverging().contains(Topic.TABLE)
+                        && one.twists().contains(Twist.COMPACTED_TAIL),
                 "a catch-up meets a full disk",
                 one -> startsOnEast(one, Trouble.FULL_DISK),
                 "leaders move away from a dead daemon",

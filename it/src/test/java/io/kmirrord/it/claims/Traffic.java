@@ -90,14 +90,23 @@ final class Traffic implements AutoCloseable {
         send(cluster, producer(cluster), written, partition -> List.of(newKey(), newKey(), newKey(), hot(0)));
     }
 
-    /** Adds a key and deletes the newest one: a replica that keeps these records has a key too many, and lacks another. */
-    void diverge(Brokers cluster) {
+    /**
+     * Adds a key and deletes the newest one: a replica that keeps these records has a key too many, and lacks another.
+     *
+     * @param inDrill whether a drill suspends compaction, so that a tail can only be made ready for the cleaner
+     */
+    void diverge(Brokers cluster, boolean inDrill) {
         List<String> topics = scenario.diverging().stream().map(scenario::name).toList();
         List<TopicPartition> partitions = written.stream()
                 .filter(partition -> topics.contains(partition.topic()))
                 .toList();
         send(cluster, producer(cluster), partitions, partition -> replaceKey(cluster, partition));
-        if (scenario.twists().contains(Twist.COMPACTED_TAIL)) {
+        if (!scenario.twists().contains(Twist.COMPACTED_TAIL)) {
+            return;
+        }
+        if (inDrill) {
+            writeReplaced(cluster, partitions);
+        } else {
             compact(cluster, partitions);
         }
     }
@@ -116,17 +125,23 @@ final class Traffic implements AutoCloseable {
     }
 
     private void compact(Brokers cluster, List<TopicPartition> candidates) {
+        List<Write> replaced = writeReplaced(cluster, candidates);
+        cluster.await(
+                "the cleaners have run",
+                () -> cluster.inSyncReplicas().stream()
+                        .flatMap(replica -> replica.log().items().stream())
+                        .noneMatch(item -> replaced.contains(new Write(item.key(), item.value()))));
+    }
+
+    /** Returns the records that the cleaner can now remove from the compacted ones of these partitions. */
+    private List<Write> writeReplaced(Brokers cluster, List<TopicPartition> candidates) {
         List<TopicPartition> tables = candidates.stream()
                 .filter(partition -> scenario.isCompacted(partition.topic()))
                 .toList();
         List<Write> replaced = List.of(hot(0), hot(0), hot(0), hot(0));
         send(cluster, producer(cluster), tables, partition -> replaced);
         send(cluster, producer(cluster), tables, partition -> List.of(hot(LARGE_BYTES), hot(LARGE_BYTES)));
-        cluster.await(
-                "the cleaners have run",
-                () -> cluster.inSyncReplicas().stream()
-                        .flatMap(replica -> replica.log().items().stream())
-                        .noneMatch(item -> replaced.contains(new Write(item.key(), item.value()))));
+        return replaced;
     }
 
     /** Deletes the oldest key of a table, which both clusters have, and compacts until no in-sync replica has a trace of it. */
