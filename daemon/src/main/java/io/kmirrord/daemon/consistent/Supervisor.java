@@ -201,13 +201,14 @@ final class Supervisor implements AutoCloseable {
     private void search(Scope scope, Recorder running) {
         long startNanos = System.nanoTime();
         long recordedMs = running.roundMs();
+        boolean recordingAtStart = isRecording();
         Duration pause = Duration.ofMillis(
                 Math.min(length.toMillis(), scope.settings().groups().intervalMs()));
         List<Skipped> findings = new ArrayList<>();
         try {
             Survey survey = decisions.survey(scope, scope.running(), topic -> true, tails);
             pointMs = survey.blocked().isEmpty() ? pointMs(survey, recordedMs) : 0;
-            Window.Moved moved = move(scope, survey);
+            Window.Moved moved = move(scope, survey, new Window.Recording(recordingAtStart, isRecording()));
             RecoverySets sets =
                     decisions.preview(scope, survey, this::explainSet).sets();
             findings.addAll(RecoverySearch.report(calls.mirror(), sets, moved.warning()));
@@ -240,9 +241,9 @@ final class Supervisor implements AutoCloseable {
                 .orElse(0);
     }
 
-    private Window.Moved move(Scope scope, Survey survey) throws NoRecoveryPoint {
+    private Window.Moved move(Scope scope, Survey survey, Window.Recording recording) throws NoRecoveryPoint {
         try {
-            return window.move(scope, survey, isRecording(), calls.nowMs());
+            return window.move(scope, survey, recording, calls.nowMs());
         } catch (NoAnswerException e) {
             throw new NoRecoveryPoint(
                     RecoveryCause.DESTINATION_NOT_READY, "compaction is held back: " + e.getMessage());

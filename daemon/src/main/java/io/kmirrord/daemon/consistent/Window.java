@@ -63,17 +63,19 @@ final class Window {
      */
     record Moved(Optional<String> warning, boolean waiting) {}
 
+    /**
+     * Whether the source had just been recorded when a search started, and when it ended. A search takes seconds, so one that started
+     * before a new coordinator's first round, or during an outage, has read an outdated journal.
+     */
+    record Recording(boolean atStart, boolean atEnd) {}
+
     Window(String mirror, Store store) {
         this.mirror = mirror;
         this.store = store;
     }
 
-    /**
-     * Moves to the points of a survey of all running topics. Must not run during a failover.
-     *
-     * @param recording whether the source has just been recorded
-     */
-    Moved move(Scope scope, Survey survey, boolean recording, long nowMs) {
+    /** Moves to the points of a survey of all running topics. Must not run during a failover. */
+    Moved move(Scope scope, Survey survey, Recording recording, long nowMs) {
         long windowMs = scope.settings().consistentWindowMs();
         long newestMs = survey.contents().spans().mapToLong(Span::lastMs).max().orElse(0);
         Optional<Span> aged = survey.contents()
@@ -96,7 +98,8 @@ final class Window {
                 .anyMatch(end -> behind.contains(end.getKey().topic())
                         && end.getValue() > endsBefore.getOrDefault(end.getKey(), Long.MAX_VALUE));
         double free = growing ? store.freeShare(behind) : 1;
-        Set<String> abandoned = free < Disk.LEAST_FREE ? behind : fullness >= 1 && recording ? holding : Set.of();
+        Set<String> abandoned =
+                free < Disk.LEAST_FREE ? behind : fullness >= 1 && recording.atEnd() ? holding : Set.of();
         if (!Collections.disjoint(abandoned, survey.needed().keySet())) {
             LOG.warn(
                     "mirror {}: giving up the old recovery point of {}: {}",
@@ -118,7 +121,7 @@ final class Window {
         }
         Set<TopicPartition> overtaken = overtaken(scope, survey);
         Map<TopicPartition, Long> limits = floors(scope, kept);
-        released(scope, survey, abandoned, recording ? overtaken : Set.of(), nowMs)
+        released(scope, survey, abandoned, recording.atStart() && recording.atEnd() ? overtaken : Set.of(), nowMs)
                 .forEach(partition -> limits.put(
                         partition, Objects.requireNonNull(survey.ends().get(partition))));
         limits.entrySet()

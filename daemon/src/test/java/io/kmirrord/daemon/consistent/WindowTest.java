@@ -126,7 +126,7 @@ final class WindowTest {
                 Set.of(),
                 contents.outlines().stream().findFirst(),
                 contents);
-        return window.move(scope, survey, recording, BASE_MS * (BASES + 10));
+        return window.move(scope, survey, new Window.Recording(recording, recording), BASE_MS * (BASES + 10));
     }
 
     private Window.Moved moveWithOldPoint(boolean recording) {
