@@ -64,8 +64,8 @@ final class Window {
     record Moved(Optional<String> warning, boolean waiting) {}
 
     /**
-     * Whether the source had just been recorded when a search started, and when it ended. A search takes seconds, so one that started
-     * before a new coordinator's first round, or during an outage, has read an outdated journal.
+     * The recorder's state at both ends of a search: true if it had just recorded the source. A search takes seconds, so one that
+     * started before a new coordinator's first round, or during an outage, has read an outdated journal.
      */
     record Recording(boolean atStart, boolean atEnd) {}
 
