@@ -61,11 +61,7 @@ final class WindowAtGapTest {
     private static Scope scope() {
         FakeStateTopic topic = new FakeStateTopic();
         States states = new States(topic);
-        states.configure(
-                "m",
-                "source",
-                Map.of("source.bootstrap.servers", "localhost:1", "consistent.failover", "true"),
-                List.of(".*"));
+        states.consistent("m");
         states.desired("m", TOPIC, ID, 1, 0, Desired.MIRRORING);
         states.state("m", TOPIC, ID, 0, 1, StateName.MIRRORING);
         states.state("m", TOPIC, ID, 1, 1, StateName.MIRRORING);

@@ -70,11 +70,7 @@ final class WindowTest {
     private static Scope scope() {
         FakeStateTopic topic = new FakeStateTopic();
         States states = new States(topic);
-        states.configure(
-                "m",
-                "source",
-                Map.of("source.bootstrap.servers", "localhost:1", "consistent.failover", "true"),
-                List.of(".*"));
+        states.consistent("m");
         TOPICS.forEach(one -> states.desired("m", one.name(), one.id(), 1, 0, Desired.MIRRORING));
         return topic.ask(view -> Scope.read(view, "m")).orElseThrow();
     }

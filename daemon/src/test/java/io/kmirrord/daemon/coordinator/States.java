@@ -35,6 +35,11 @@ public final class States {
         mirror(name, 2, clusterId, config, includes, List.of());
     }
 
+    /** Defines a mirror of all topics that is ready for a consistent failover. */
+    public void consistent(String name) {
+        configure(name, "source", Map.of("consistent.failover", "true"), List.of(".*"));
+    }
+
     /** Writes a revision of the definition. */
     public void mirror(
             String name,
