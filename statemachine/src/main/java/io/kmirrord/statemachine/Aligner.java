@@ -33,7 +33,7 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         }
         LocalLog log = event.log();
         if (log.isEmpty() && state.core().memory().contactMs() != 0) {
-            // No key of it can live on after its deletion at the source.
+            // An empty log has no key that could outlive its deletion on the source.
             Core core = state.core().withMemory(state.core().memory().withContactMs(0));
             return new Aligner(owner, state.with(core), at, now).logDescribed(event);
         }
@@ -54,7 +54,7 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         return exchange(log, EpochExchange.begin(log, bounds().candidate(log)));
     }
 
-    /** A log that has nothing but a drill's records restarts without consent, because no mirrored record is lost. */
+    /** A log that has only a drill's records restarts without consent, because no mirrored record is lost. */
     private Step backTo(LocalLog log, long lmo) {
         return log.isEmpty() || log.logStart() >= lmo
                 ? decide(log, new CutDecision.Cut(new PlannedCut(lmo, true, log.lastEpoch(), -1)))
@@ -134,8 +134,8 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
     }
 
     /**
-     * Compares a batch before anything is cut. The common part of a log of clients is only a claim of the source and of the
-     * state topic, leader epochs of any two topics are alike, and a restored source reuses its own.
+     * Compares a batch before any truncation. The common prefix of a log that clients wrote is only a claim of the source and the state
+     * topic, unrelated topics have the same leader epochs, and a restored source reuses its own.
      */
     private Step confirm(LocalLog log, long agreed, CutDecision decision) {
         Core core = state.core().next();
@@ -152,7 +152,7 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         }
         long undisputed = Math.max(disputedFrom(log), event.commonEnd());
         if (confirming.agreed() <= undisputed) {
-            // Where no batch can be compared, the limits of cuts and what is saved before them must do.
+            // If no batch can be compared, the truncation limits and the salvage are the only protection.
             return decide(log, confirming.decision());
         }
         return differs(confirming, undisputed > 0 ? undisputed : -1);
@@ -176,7 +176,8 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
 
     private CutDecision.Consent consent() {
         DesiredState desired = state.core().desired();
-        // Decided when it was found that the copy must begin anew, whatever its size: the source has what it needs.
+        // The decision to replicate from scratch was made earlier, regardless of the log's size: the source has the
+        // required records.
         boolean anew = state.core().memory().beginsAnew();
         return new CutDecision.Consent(
                 // Without the source, an emptied log could not be replicated again.
@@ -199,7 +200,7 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         }
         PlannedCut pending = state.core().memory().plannedCut();
         if (at.base().recovery() && pending == null) {
-            // Fetching again at once would only bring the same answer: wait, longer each time.
+            // An immediate fetch would return the same response, so retry with increasing backoff.
             String detail = "the source reported a divergence below offset " + log.leo() + ", but no record in ["
                     + log.logStart() + ".." + log.leo() + ") diverges from it";
             Failure unstable = new Failure(FailureCode.SOURCE_UNSTABLE, detail);
@@ -249,15 +250,16 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
     }
 
     /**
-     * Empties a log that begins anew. What the source has removed need not be saved, as it is not where a copy follows its log
-     * start; unless the source keeps much less than the copy, or did when the copy stopped to follow, which somebody may regret.
-     * The history of a former source is always saved: its own retention would have kept it (I15).
+     * Empties a log that restarts from scratch. Records that the source has deleted need no salvage, just as when a mirror partition
+     * follows the source's log start offset. They are salvaged if the source retains much less than the destination, or did when the
+     * partition stopped following that offset, because the deletion may be a mistake. The history of a former source is always salvaged:
+     * its own retention would have kept it (I15).
      */
     private Step beginAnew(LocalLog log, PlannedCut restart, @Nullable PlannedCut pending) {
         Core core = state.core();
         Gaps gaps = core.memory().gaps();
         long start = restart.offset();
-        // Emptied already, it ends at 0, and what it misses begins where it was to begin.
+        // A log that was already emptied ends at 0, so its missing records start at the planned restart offset.
         long end = pending != null && pending.restart() ? pending.offset() : log.leo();
         boolean missed = start > end && (!log.isEmpty() || copied());
         if (missed && core.forbidsGap(end, start)) {
@@ -385,12 +387,14 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         Core core = state.core().withMemory(memory).next();
         Led next = owner.in(core, new Cutting(at.base(), cut));
         EffectId id = core.effectId();
-        // The barrier of a cut ends with the leadership that made it: whoever repeats the cut begins it again.
+        // A truncation's barrier ends with the leadership that truncated, so a leader that repeats the truncation
+        // restarts the barrier.
         boolean again = before.plannedCut() != null && cut.needsAllReplicas() && cut.offset() == savedTo;
         Effect effect = cut.restart()
                 ? new Effect.RestartAt(id, cut.offset(), savedTo)
                 : new Effect.Truncate(id, cut.offset(), savedTo, again ? Effect.Truncate.AGAIN : cut.nextEpoch());
-        // From here on a marker of a local coordinator would be a foreign batch above the cut: the fence swallows them.
+        // From now on, a local coordinator's marker would be a foreign batch above the truncation offset, so the fence
+        // discards such markers.
         Effect fence = new Effect.PutFence(id, FencePhase.MIRRORING, false);
         return Step.move(next, reason, Entry.persist(next, now), fence, effect);
     }
@@ -411,7 +415,7 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         if (!(at instanceof AwaitingBarrier awaiting)) {
             return Step.reject(state, event);
         }
-        // Nothing of it is left at any replica, which a retry need not wait for again.
+        // No replica has any of the truncated records, so a retry need not wait for the barrier again.
         PlannedCut cut = awaiting.cut();
         Memory memory = state.core().memory();
         Memory reached = memory.withPlannedCut(new PlannedCut(cut.offset(), cut.restart(), -1, cut.nextEpoch()));
@@ -460,7 +464,7 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
                 : aligned;
     }
 
-    /** Another log under the same epochs is copied anew where the operator agreed to that: no cut makes it a prefix. */
+    /** A different log with the same epochs is replicated from scratch if the operator allowed it: no truncation makes it a prefix. */
     Step failed(Failure failure) {
         boolean anew = failure.code() == FailureCode.TAIL_DIFFERS
                 && state.core().desired().overwriteLocal()

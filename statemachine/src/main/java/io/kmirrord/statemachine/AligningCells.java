@@ -3,9 +3,9 @@ package io.kmirrord.statemachine;
 
 import java.util.function.Function;
 
-/** Cells of the two states that make the log a prefix of the source's: jobs 3 to 6, see {@link Aligner}. */
+/** Event handlers of the two states that make the log a prefix of the source's: jobs 3 to 6, see {@link Aligner}. */
 interface AligningCells extends LedCells, Aligner.Owner {
-    /** Has the aligner take an event; rejects it while another job is under way. */
+    /** Passes an event to the aligner; rejects it while another job is in progress. */
     Step align(Event event, Function<Aligner, Step> job);
 
     @Override

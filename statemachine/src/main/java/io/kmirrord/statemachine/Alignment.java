@@ -15,12 +15,12 @@ public sealed interface Alignment {
     /**
      * Input that all steps share.
      *
-     * @param position what the source says; Absent in recovery
-     * @param sourceLeaderEpoch confirmed by source metadata, -1 if not asked
-     * @param sourceLogStart first offset of the source, -1 if not asked
-     * @param sourceLogEnd its high watermark, -1 if not asked
-     * @param recovery the log was a copy until the source changed
-     * @param fullCopy copy anew though nothing parts (hazards.md#missed-tombstones)
+     * @param position reported by the source; Absent in recovery
+     * @param sourceLeaderEpoch confirmed by source metadata, -1 if not queried
+     * @param sourceLogStart first offset of the source, -1 if not queried
+     * @param sourceLogEnd its high watermark, -1 if not queried
+     * @param recovery the log matched the source's until the source changed
+     * @param fullCopy replicate from scratch even without a divergence (hazards.md#missed-tombstones)
      */
     record Base(
             SourcePosition position,
@@ -34,7 +34,7 @@ public sealed interface Alignment {
             return position instanceof SourcePosition.Skipped;
         }
 
-        /** From here nothing of the log is kept. */
+        /** Returns the same input for replication from scratch, which keeps none of the log. */
         Base copiedAnew() {
             return new Base(position, sourceLeaderEpoch, sourceLogStart, sourceLogEnd, recovery, true);
         }
@@ -43,22 +43,22 @@ public sealed interface Alignment {
     /** Job 3: the log of the leader is being described. */
     record Describing(Base base) implements Alignment {}
 
-    /** Job 4: the source was asked where an epoch ends. */
+    /** Job 4: the source was queried for the end offset of an epoch. */
     record Asking(Base base, LocalLog log, EpochExchange.Ask requested) implements Alignment {}
 
-    /** Job 4: the last batch that a cut would leave is being compared with the source's. */
+    /** Job 4: the last batch that a truncation would leave is being compared with the source's. */
     record Confirming(Base base, LocalLog log, long agreed, CutDecision decision) implements Alignment {}
 
-    /** Job 5: how much a cut removes, and what follows it, is being measured. */
+    /** Job 5: the size of a truncation, and the epoch that follows it, are being determined. */
     record Measuring(Base base, LocalLog log, PlannedCut cut) implements Alignment {}
 
-    /** Job 5: what a cut removes is being saved. */
+    /** Job 5: the records that a truncation removes are being salvaged. */
     record Salvaging(Base base, PlannedCut cut, long from) implements Alignment {}
 
-    /** Job 5: the cut runs. */
+    /** Job 5: the truncation is in progress. */
     record Cutting(Base base, PlannedCut cut) implements Alignment {}
 
-    /** Job 5: every replica must have made the cut. */
+    /** Job 5: waits until every replica has truncated. */
     record AwaitingBarrier(Base base, PlannedCut cut) implements Alignment {}
 
     /** Job 6: the last local batch is compared with the source's. */

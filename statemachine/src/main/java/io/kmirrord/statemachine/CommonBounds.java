@@ -27,10 +27,10 @@ record CommonBounds(Memory memory, Alignment.Base base) {
     }
 
     /**
-     * Returns whether a log must begin anew where the source does. Below that nothing can be fetched, and what a log knows of
-     * transactions from before a hole is wrong behind it. An empty log above it was written by clients, and retention removed
-     * that: the end of a copy it is not, and the source may hold other records below it. An epoch that is left of theirs may be
-     * above those of the source's records; one that only a follower has left keeps it from fetching, until the log begins anew.
+     * Returns whether a log must restart at the source's log start offset. Nothing can be fetched below that offset, and transaction state
+     * from before a gap is wrong after it. An empty log above that offset held clients' records that retention deleted: its end is not a
+     * mirrored position, and the source may have different records below it. A leftover epoch of those records may be higher than the
+     * epochs of the source's records. If only a follower has such an epoch, it cannot fetch until the log restarts.
      */
     boolean beginsElsewhere(LocalLog log, long sourceStart) {
         if (!log.isEmpty() || copied()) {

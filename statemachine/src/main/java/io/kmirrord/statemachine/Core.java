@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Fields of every state of a led partition. Immutable.
  *
- * @param step number of the last move, also the state epoch of what it persisted
+ * @param step number of the last transition, also the state epoch of the state that it persisted
  */
 public record Core(
         PartitionId partition,
@@ -17,7 +17,7 @@ public record Core(
         Settings settings,
         Memory memory) {
 
-    /** Identity of the effects that the last move requested, and of the results that are waited for. */
+    /** Returns the id of the effects that the last transition requested, and of their pending results. */
     public EffectId effectId() {
         return new EffectId(generation, leaderEpoch, step);
     }
@@ -38,12 +38,12 @@ public record Core(
         return withMemory(memory.withContinuity(known));
     }
 
-    /** The same generation under another leadership. Steps of the leadership before never come back. */
+    /** Returns the same generation under a new leadership. Steps of the previous leadership never recur. */
     Core led(int newLeaderEpoch) {
         return new Core(partition, generation, newLeaderEpoch, step, desired, settings, memory);
     }
 
-    /** The next generation, which knows how the one before ended. */
+    /** Returns the next generation, which keeps the stop position of the previous one. */
     Core reborn(Position lastStop) {
         Position remembered = new Position(
                 lastStop.sourceClusterId(),
@@ -78,12 +78,12 @@ public record Core(
         return hasNextGeneration() || desired.state() == Desired.STOPPED;
     }
 
-    /** Returns whether the mirror is not to go on behind records that are gone at the source, and has not done so yet. */
+    /** Returns whether the mirror must not skip records that the source has deleted, and has not skipped them yet. */
     boolean forbidsGap(long leo, long sourceLogStart) {
         return settings.onGap() == Settings.OnGap.FAIL && !memory.gaps().holds(leo, sourceLogStart);
     }
 
-    /** Returns the first offset that the operator wants to have, 0 for the whole partition. */
+    /** Returns the operator's start offset, 0 for the whole partition. */
     long chosenStart() {
         return desired.chosenStarts().getOrDefault(partition.partition(), 0L);
     }
@@ -94,7 +94,7 @@ public record Core(
         return rewind == null ? null : rewind.partitions().get(partition.partition());
     }
 
-    /** Returns whether this generation has replicated, and was asked to stop where it is. */
+    /** Returns whether this generation has replicated, and a stop at its current position was requested. */
     boolean isPlainStop() {
         return desired.generation() == generation
                 && desired.state() == Desired.STOPPED

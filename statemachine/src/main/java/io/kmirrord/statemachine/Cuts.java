@@ -6,24 +6,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records that a generation removed from the log, all of them saved before. Immutable.
+ * Records that a generation removed from the log, all of them salvaged first. Immutable.
  *
- * @param count of cuts, 0 or more
+ * @param count of truncations, 0 or more
  * @param records in all of them, including the clients' transaction markers and excluding the control records of stops
  * @param bytes in all of them
  * @param newest the last ones, oldest first; a state must stay small
  * @param stoppedEnd the log end offset at which a stop found a generation that had not started to replicate; otherwise 0
  */
 public record Cuts(int count, long records, long bytes, List<Cut> newest, long stoppedEnd) {
-    /** The number of recent cuts that are kept individually. */
+    /** The number of recent truncations that are kept individually. */
     public static final int KEPT = 4;
 
     public static final Cuts NONE = new Cuts(0, 0, 0, List.of());
 
     /**
-     * One cut.
+     * One truncation.
      *
-     * @param id under which it was saved, and by which the salvage is called
+     * @param id under which it was salvaged, which also names the salvage
      * @param from first offset that was removed
      * @param end offset after the last
      * @param bytes of the salvage
@@ -72,9 +72,9 @@ public record Cuts(int count, long records, long bytes, List<Cut> newest, long s
     }
 
     /**
-     * Adds a cut that was saved. One that removes nothing is none.
+     * Adds a salvaged truncation, unless it removes no records.
      *
-     * @param again the barrier of the last one was not reached: what of it is saved again was not removed then
+     * @param again the barrier of the last truncation was not reached, so records that are salvaged again were not removed by it
      */
     Cuts with(Cut cut, boolean again) {
         if (cut.bytes() == 0) {

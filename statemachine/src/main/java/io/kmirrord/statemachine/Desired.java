@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine;
 
-/** State that an operator can ask for. */
+/** State that an operator can request. */
 public enum Desired {
     MIRRORING,
     PAUSED,
-    /** Final within a generation: a generation that was once asked to stop never goes on. */
+    /** Final within a generation: a generation never resumes once a stop was requested. */
     STOPPED
 }

@@ -7,15 +7,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * State that the operator last requested. Immutable.
  *
- * @param generation life of the mirror topic, 1 or more; grows for ever
+ * @param generation of the mirror topic, 1 or more; only increases
  * @param revision counts the changes within one generation
  * @param state of every partition once the operator's request is fulfilled
  * @param overwriteLocal the operator agreed that a log may be emptied
- * @param confirmCut the operator agreed to a cut beyond the limits
- * @param seenEnds by partition, the end of the log that the operator was shown: a cut that would remove records from there on is
- *     not made; a partition that is not in it has no such bound
- * @param chosenStarts by partition, the first offset that the operator wants to have; a partition that is not in it is copied
- *     whole
+ * @param confirmCut the operator agreed to a truncation beyond the limits
+ * @param seenEnds by partition, the end of the log that the operator was shown: records at or above that offset are not truncated; a
+ *     partition that is not in it has no such bound
+ * @param chosenStarts by partition, the operator's start offset; a partition that is not in it is replicated in full
  * @param rewind of a consistent failover; null for a plain stop, and ignored in every state but STOPPED
  * @param offsetGap offsets that the stop leaves unused; 0 for none
  */
@@ -55,7 +54,7 @@ public record DesiredState(
         this(generation, revision, state, overwriteLocal, confirmCut, seenEnds, chosenStarts, null);
     }
 
-    /** Creates a desired state without bounds, of a topic that is copied whole. */
+    /** Creates a desired state without bounds, of a topic that is replicated in full. */
     public DesiredState(long generation, int revision, Desired state, boolean overwriteLocal, boolean confirmCut) {
         this(generation, revision, state, overwriteLocal, confirmCut, Map.of(), Map.of());
     }

@@ -4,12 +4,12 @@ package io.kmirrord.statemachine;
 import io.kmirrord.statemachine.PartitionState.Led;
 import java.util.function.Function;
 
-/** Takes over changed desired states, for every state of a led partition. */
+/** Applies changes of the desired state, in every state of a led partition. */
 final class DesiredStates {
 
     private DesiredStates() {}
 
-    /** Takes over a newer desired state, then lets the state act on it; else takes over the settings. */
+    /** Applies a newer desired state and lets the state act on it; otherwise applies only the settings. */
     static Step take(Led state, Event.DesiredStateChanged event, Function<Led, Step> act) {
         Core core = state.core();
         boolean newer = event.desired().replaces(core.desired());
@@ -22,7 +22,7 @@ final class DesiredStates {
                 : Step.move(taken, "settings changed");
     }
 
-    /** For a state that goes on with its job and acts on anything but a stop when it is done. */
+    /** Handles a stop immediately. Any other change waits until the state has finished its job. */
     static Step stopOrGoOn(Led taken, Now now) {
         return taken.core().mustStop()
                 ? Entry.stopping(taken.core(), now, "desired state STOPPED")

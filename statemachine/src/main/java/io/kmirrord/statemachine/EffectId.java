@@ -2,13 +2,12 @@
 package io.kmirrord.statemachine;
 
 /**
- * Identity of everything that one step asks for. Its results carry the same identity, so that one that arrives after
- * the machine went on is recognised and dropped. Grows with every move of a partition: first generation, then leader
- * epoch, then step. Immutable.
+ * Identifies all effects that one step requests. Their results carry the same id, so that a stale result is recognised and dropped.
+ * Increases with every transition of a partition: first generation, then leader epoch, then step. Immutable.
  *
- * @param generation life of the mirror topic
+ * @param generation of the mirror topic
  * @param leaderEpoch destination leader epoch under which the effect was requested; -1 before the first leadership
- * @param step number of the move; also the state epoch of a state persisted by it
+ * @param step number of the transition; also the state epoch of a state persisted by it
  */
 public record EffectId(long generation, int leaderEpoch, int step) implements Comparable<EffectId> {
     @Override

@@ -10,10 +10,10 @@ package io.kmirrord.statemachine;
 public record EffectName(StateName state, String job, String effect) {
 
     /**
-     * Names an effect of a step. What is persisted names its own state, since a step may pass through one: STOPPED, where the
-     * next generation was started already.
+     * Names an effect of a step. A persist effect names its own state, since a step may pass through one: STOPPED, if the next generation
+     * was already started.
      *
-     * @param next what the step made of the partition
+     * @param next the partition's state after the step
      */
     public static EffectName of(PartitionState next, Effect effect) {
         String name = effect.getClass().getSimpleName();

@@ -19,8 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Builds the step that enters a state: the record to persist and the effects to request. The same for the first time
- * and for every time after.
+ * Builds the step that enters a state: the record to persist and the effects to request. The step is the same on first entry and on
+ * re-entry.
  */
 final class Entry {
 
@@ -127,7 +127,7 @@ final class Entry {
         return stopping(new Stopping(from, StoppingStep.REMOVING_FETCHER, null, -1, -1), now, reason);
     }
 
-    /** Begins STOPPING again at its first step; what was recorded stays. */
+    /** Restarts STOPPING at its first step, and keeps the recorded values. */
     static Step stopping(Stopping from, Now now, String reason) {
         Stopping next = new Stopping(
                 from.core().next(), StoppingStep.REMOVING_FETCHER, from.position(), from.stopEpoch(), from.mark());
@@ -149,7 +149,7 @@ final class Entry {
         return next.core().hasNextGeneration() ? nextGeneration(next, now).after(step.effects()) : step;
     }
 
-    /** Begins the generation that the desired state names. */
+    /** Starts the generation that the desired state names. */
     static Step nextGeneration(Stopped from, Now now) {
         Core reborn = from.core().reborn(from.position());
         return reborn.mustStop()
@@ -157,7 +157,7 @@ final class Entry {
                 : preparing(reborn, now, "generation " + reborn.generation() + " begins");
     }
 
-    /** Returns the delay before a retry, with its jitter. A stop is repeated soon: it is what an operator waits for in a disaster. */
+    /** Returns the delay before a retry, with its jitter. A stop is retried quickly, because the operator waits for it in a disaster. */
     static long retryDelayMs(Led failed, int attempt, Settings settings, double random) {
         long delayMs = settings.retry().delayMs(attempt, random);
         return failed instanceof Stopping ? Math.min(delayMs, MAX_STOP_RETRY_MS) : delayMs;

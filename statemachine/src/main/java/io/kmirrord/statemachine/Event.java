@@ -10,17 +10,17 @@ public sealed interface Event {
 
     <R> R accept(EventHandler<R> handler);
 
-    /** A result, or a report of an effect that goes on. Dropped unless its identity is the one that is waited for. */
+    /** A result, or a report of a running effect. Dropped unless its id is the expected one. */
     sealed interface Result extends Event {
         EffectId id();
     }
 
     /**
-     * The broker beside this daemon leads the partition, at a new leader epoch. Sent after a read to the end of the
-     * state topic, so that nothing acknowledged before is missing.
+     * This daemon's broker leads the partition, at a new leader epoch. Sent after a read to the end of the state topic, so that nothing
+     * acknowledged before is missing.
      *
      * @param desired newest desired state of the topic, null if there is none
-     * @param recorded the winner of the view, null if there is none
+     * @param recorded the winning record in the view, null if there is none
      * @param fence of the partition in the metadata log, null if there is none
      */
     record LeadershipGained(
@@ -36,7 +36,7 @@ public sealed interface Event {
         }
     }
 
-    /** The leader is elsewhere, or the bridge is gone. */
+    /** Another broker is the leader, or the bridge is unreachable. */
     record LeadershipLost() implements Event {
         @Override
         public <R> R accept(EventHandler<R> handler) {
@@ -44,7 +44,7 @@ public sealed interface Event {
         }
     }
 
-    /** The view shows another desired state or other settings. A newer one is how an operator recovers a FAILED partition. */
+    /** The view shows a changed desired state or changed settings. An operator recovers a FAILED partition with a newer desired state. */
     record DesiredStateChanged(DesiredState desired, Settings settings) implements Event {
         @Override
         public <R> R accept(EventHandler<R> handler) {
@@ -60,11 +60,11 @@ public sealed interface Event {
     }
 
     /**
-     * The source answered.
+     * The source responded.
      *
-     * @param sourceClusterId of the cluster that answered
-     * @param sourceLeaderEpoch by its metadata
-     * @param sourceLogStart first offset it holds
+     * @param sourceClusterId of the cluster that responded
+     * @param sourceLeaderEpoch from its metadata
+     * @param sourceLogStart its log start offset
      * @param sourceLogEnd its high watermark
      */
     record PositionRead(
@@ -81,7 +81,7 @@ public sealed interface Event {
         }
     }
 
-    /** The fence is in force here. {@code stopEpoch} is -1 unless it was to be decided. */
+    /** The fence is in force on this broker. {@code stopEpoch} is -1 unless it was to be decided. */
     record FencePut(EffectId id, int stopEpoch) implements Result {
         @Override
         public <R> R accept(EventHandler<R> handler) {
@@ -97,7 +97,7 @@ public sealed interface Event {
     }
 
     /**
-     * Largest epoch of the source not above the one asked and where it ends; (-1, -1) if it has none.
+     * The source's largest epoch not above the requested one, and its end offset; (-1, -1) if it has none.
      *
      * @param compacted whether batches show that compaction explains the missing epochs (hazards.md#compacted-epoch)
      */
@@ -113,22 +113,22 @@ public sealed interface Event {
     }
 
     /**
-     * A cut was measured.
+     * A truncation was measured.
      *
      * @param bytes that it removes
-     * @param nextEpoch epoch of the first source batch at or above the cut; without one, the source leader epoch
-     * @param ownRecords control records and offset gaps of stops among what it removes
+     * @param nextEpoch epoch of the first source batch at or above the truncation offset; without one, the source leader epoch
+     * @param ownRecords control records and offset gaps of stops among the removed records
      * @param compaction why a replica cannot be truncated there without losing compacted records; empty if every replica can
      * @param sparedBelow the source still has the records below this offset, and they were not measured; 0 if all were
      */
     record CutMeasured(EffectId id, long bytes, int nextEpoch, long ownRecords, String compaction, long sparedBelow)
             implements Result {
-        /** Creates the result for a cut that is salvaged whole. */
+        /** Creates the result for a truncation that is salvaged in full. */
         public CutMeasured(EffectId id, long bytes, int nextEpoch, long ownRecords, String compaction) {
             this(id, bytes, nextEpoch, ownRecords, compaction, 0);
         }
 
-        /** Creates the result for a cut that removes no control record. */
+        /** Creates the result for a truncation that removes no control record. */
         public CutMeasured(EffectId id, long bytes, int nextEpoch) {
             this(id, bytes, nextEpoch, 0, "");
         }
@@ -140,10 +140,10 @@ public sealed interface Event {
     }
 
     /**
-     * The records that a cut removes are saved.
+     * The records that a truncation removes are salvaged.
      *
      * @param savedTo up to which offset
-     * @param records that were saved, markers of transactions included
+     * @param records that were saved, transaction markers included
      * @param bytes that were saved; 0 if there was nothing
      */
     record Salvaged(EffectId id, long savedTo, long records, long bytes) implements Result {
@@ -184,7 +184,7 @@ public sealed interface Event {
         }
     }
 
-    /** The controller wrote the epoch; the leadership that it makes comes as {@link LeadershipGained}. */
+    /** The controller wrote the epoch; the resulting leadership arrives as {@link LeadershipGained}. */
     record EpochRaised(EffectId id) implements Result {
         @Override
         public <R> R accept(EventHandler<R> handler) {
@@ -246,9 +246,9 @@ public sealed interface Event {
     }
 
     /**
-     * Batches were appended, or the source said that there is nothing new.
+     * Batches were appended, or the source had no new records.
      *
-     * @param level the copy holds all that the source has
+     * @param level the partition has caught up with the source
      */
     record FetchProgressed(EffectId id, long leo, boolean level) implements Result {
         @Override
@@ -290,7 +290,7 @@ public sealed interface Event {
         }
     }
 
-    /** The source begins above our end: retention or DeleteRecords overtook the mirror. */
+    /** The source's log starts above the local log end offset: retention or DeleteRecords overtook the mirror. */
     record GapFound(EffectId id, long leo, long sourceLogStart) implements Result {
         @Override
         public <R> R accept(EventHandler<R> handler) {
@@ -299,10 +299,10 @@ public sealed interface Event {
     }
 
     /**
-     * The copy stopped to follow the log start of the source, or follows it again.
+     * The partition stopped following the source's log start offset, or follows it again.
      *
      * @param sinceMs when it stopped, 0 if it follows
-     * @param sourceStart log start of the source then, 0 if it follows
+     * @param sourceStart the source's log start offset at that time, 0 if it follows
      */
     record LogStartHeld(EffectId id, long sinceMs, long sourceStart) implements Result {
         @Override

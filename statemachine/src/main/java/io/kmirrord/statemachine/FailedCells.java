@@ -6,8 +6,8 @@ import io.kmirrord.statemachine.decision.FailureCode;
 /** Handles events in FAILED: waits for a retry or an operator. */
 record FailedCells(PartitionState.Failed state, Now now) implements LedCells {
     /**
-     * Keeps the count of attempts and the time of the next retry. That time may be of another host, whose clock was
-     * ahead, so it is never further away than a new failure would put it. Written anew, for the same reason as a pause.
+     * Keeps the attempt count and the time of the next retry. That time may come from a host whose clock was ahead, so it is capped at the
+     * delay of a new failure. The state is written again, for the same reason as a pause.
      */
     @Override
     public Step resume(String reason) {
@@ -31,8 +31,8 @@ record FailedCells(PartitionState.Failed state, Now now) implements LedCells {
     }
 
     /**
-     * Returns whether the desired state is newer than the failure: that recovers, also one that was written while nobody led the
-     * partition.
+     * Returns whether the desired state is newer than the failure. That recovers the partition, even if it was written while the partition
+     * had no leader.
      */
     private static boolean desiredSince(Core core) {
         int failed = core.memory().failedRevision();
@@ -61,7 +61,7 @@ record FailedCells(PartitionState.Failed state, Now now) implements LedCells {
         return Step.ignore(state, "failed already");
     }
 
-    /** Acts on a newer desired state. Somebody has checked the failure, so attempts are counted anew. */
+    /** Acts on a newer desired state. The operator has checked the failure, so the attempt count is reset. */
     private Step act(PartitionState.Led taken) {
         Core core = taken.core().withMemory(taken.core().memory().withFailures(0));
         if (state.previous() instanceof PartitionState.Stopping stopping) {
@@ -76,8 +76,8 @@ record FailedCells(PartitionState.Failed state, Now now) implements LedCells {
     }
 
     /**
-     * Goes on in PREPARING where MIRRORING could only find the same again and go there itself: a command that waits for
-     * MIRRORING must not see that state too early.
+     * Continues in PREPARING if MIRRORING would only detect the same condition and return to PREPARING: a command that waits for MIRRORING
+     * must not see that state too early.
      */
     private Step mirrorAgain(Core core) {
         FailureCode code = state.failure().code();

@@ -4,47 +4,44 @@ package io.kmirrord.statemachine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides on the committed offset of one consumer group in one partition of the destination (I5,
- * hazards.md#stale-group-offsets). Pure.
+ * Decides on the committed offset of one consumer group in one partition of the destination (I5, hazards.md#stale-group-offsets). Pure.
  *
- * <p>{@link #decide} is a round of the mirror-level owner. The decision holds only under the producer epoch of the
- * mirror's transactional id: first InitProducerId, then read the state topic to its end, then decide, then commit. A
- * stop takes that epoch over while its partition is STOPPING, so that a commit decided before is refused; then it calls
- * {@link #beforeOpening}, and only then lets clients in.
+ * <p>{@link #decide} is a round of the mirror-level owner. The decision holds only under the producer epoch of the mirror's transactional
+ * id: first InitProducerId, then read the state topic to its end, then decide, then commit. A stop takes that epoch over while its
+ * partition is STOPPING, so that a commit decided earlier is rejected; then it calls {@link #beforeOpening}, and only then opens the
+ * partition to clients.
  *
- * <p>A transactional commit without a member id is accepted by a group that has members. One with generation -1 and the
- * id of a member that is none is refused by such a group and accepted by an empty one: it closes the time between the
- * check of the members and the commit.
+ * <p>A transactional commit without a member id is accepted by a group that has members. One with generation -1 and an unknown member id is
+ * rejected by such a group and accepted by an empty one: it closes the window between the check of the members and the commit.
  */
 public sealed interface GroupOffset {
 
     /**
-     * Commit at the destination.
+     * Commits an offset on the destination.
      *
      * @param offset in {@code [log start, HW]}
-     * @param asAtSource the source's leader epoch and metadata go with it; with another offset than the source's neither
-     *     would be true
+     * @param asAtSource the source's leader epoch and metadata are committed too; both would be wrong for any offset but the source's
      */
     record Commit(long offset, boolean asAtSource) implements GroupOffset {}
 
-    /** Touch nothing. */
+    /** Leaves the offset unchanged. */
     record Leave(Reason reason) implements GroupOffset {}
 
     /** Reasons why an offset is left as it is, for the operator's list of skipped items. */
     enum Reason {
-        /** The partition is in another state than MIRRORING: PAUSED, or STOPPED and the clients', or not a mirror's. */
+        /** The partition is not MIRRORING: it is PAUSED, STOPPED and owned by the clients, or not part of a mirror. */
         NOT_MIRRORING,
-        /** The group has members at the destination: the offset is theirs. */
+        /** The group has members on the destination, which own the offset. */
         GROUP_ACTIVE,
-        /** The log start is above the high watermark: the two were read at different times, or the log is just restarted. */
+        /** The log start is above the high watermark: the two were read at different times, or the log has just restarted. */
         LOG_MOVED,
-        /** The group has committed nothing for this partition at the source. */
+        /** The group has committed nothing for this partition on the source. */
         NOT_AT_SOURCE,
         /** Nothing would change. */
         UP_TO_DATE,
-        /** The destination's group is further, and the source's did not go back. */
+        /** The group is ahead on the destination, and its offset on the source did not move backwards. */
         LOCAL_AHEAD,
-        /** The log holds what the group has read. */
+        /** The log contains the records that the group has read. */
         WITHIN_LOG
     }
 
@@ -59,20 +56,20 @@ public sealed interface GroupOffset {
     /**
      * Input of a decision.
      *
-     * @param state of the partition at the destination
+     * @param state of the partition on the destination
      * @param logStart first offset of the destination's log
      * @param highWatermark of the destination
-     * @param source the group's commit at the source, null if there is none
-     * @param local its commit at the destination, null if there is none
-     * @param lastSynced the source's offset when it was last taken over in this generation of the mirror topic, -1 if
-     *     it was not yet: the first time, what the local group had is of another life of the log and may go back. Also
-     *     -1 for an owner that has taken over the producer epoch and does not know what the one before it had seen, or
-     *     a group that the source has set back meanwhile would stay ahead for ever; but for a group that is known to
-     *     have offsets of its own here it is the source's offset
-     * @param active the group has members at the destination
-     * @param cutTo lowest end that a cut has left to the log and that no decision has followed yet for this group, -1 if
-     *     there is none. It is followed once, or readers at the destination could never be ahead again; and that it was followed is
-     *     recorded under the same producer epoch as the commit, or a commit decided before the cut could still come
+     * @param source the group's commit on the source, null if there is none
+     * @param local its commit on the destination, null if there is none
+     * @param lastSynced the source's offset at the last sync in this generation of the mirror topic, -1 before the first: at the first
+     *     sync, the local offset refers to an earlier generation of the log and may move backwards. Also -1 for an owner that has taken
+     *     over the producer epoch and does not know which offset its predecessor saw, because a group that was reset on the source
+     *     meanwhile would otherwise stay ahead permanently. For a group that is known to have its own offsets on the destination, however,
+     *     it is the source's offset
+     * @param active the group has members on the destination
+     * @param cutTo lowest log end offset after a truncation that no decision has applied to this group yet, -1 if there is none. It is
+     *     applied only once, or consumers on the destination could never be ahead again. That is recorded under the same producer epoch as
+     *     the commit, or a commit decided before the truncation could still arrive
      */
     record Situation(
             StateName state,
@@ -93,7 +90,7 @@ public sealed interface GroupOffset {
         }
     }
 
-    /** Decides a round of the owner of the mirror. */
+    /** Decides the offset in a sync round of the mirror's owner. */
     static GroupOffset decide(Situation now) {
         if (now.state() != StateName.MIRRORING) {
             return new Leave(Reason.NOT_MIRRORING);
@@ -123,10 +120,9 @@ public sealed interface GroupOffset {
     }
 
     /**
-     * Decides what a stop commits after it has fenced the owner and before it opens the partition: an offset that the
-     * log no longer reaches, or that lies above a cut that no round has followed, would skip the first local records
-     * (hazards.md#stale-group-offsets); one below the log would skip all of it where consumers begin at the end then,
-     * or fail.
+     * Decides which offset a stop commits after it has fenced the owner and before it opens the partition. An offset beyond the log end, or
+     * above a truncation that no round has applied, would skip the first local records (hazards.md#stale-group-offsets). With an offset
+     * below the log start, consumers would either reset to the end and skip the whole log, or fail.
      */
     static GroupOffset beforeOpening(Situation now) {
         if (now.state() != StateName.STOPPING) {

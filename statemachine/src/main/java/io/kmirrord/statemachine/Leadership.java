@@ -60,8 +60,9 @@ final class Leadership {
     }
 
     /**
-     * Returns what is recorded, without a copy that the fence does not know. Who may write to the state topic could else have
-     * the log of clients cut or filled as if it were a copy. A daemon that dies between record and fence has touched nothing.
+     * Returns the recorded state, but ignores a claim of mirroring that the fence does not confirm. Otherwise any principal with write
+     * access to the state topic could have a clients' log truncated or appended to like a mirror partition. A daemon that dies between the
+     * record and the fence has changed nothing.
      */
     private static @Nullable Recorded believed(Event.LeadershipGained event) {
         Recorded recorded = event.recorded();
@@ -73,7 +74,7 @@ final class Leadership {
         return recorded.ofLocalLog();
     }
 
-    /** A fence of a later generation says enough: all that this one can still do is end. */
+    /** A fence of a later generation is sufficient: this generation can then only end. */
     private static boolean copies(@Nullable FenceSeen fence, Recorded recorded) {
         long generation = recorded.id().generation();
         return fence != null

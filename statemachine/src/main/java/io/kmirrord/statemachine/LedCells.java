@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine;
 
-/** A row of the matrix: what a state of a partition that is led here does. Most rows share the cells that stand here. */
+/**
+ * A row of the transition matrix: the event handlers of one state of a partition that this broker leads. Most rows share these defaults.
+ */
 public interface LedCells extends EventHandler<Step> {
     PartitionState.Led state();
 
@@ -25,7 +27,7 @@ public interface LedCells extends EventHandler<Step> {
         return Leadership.lost(state());
     }
 
-    /** Of a state that finishes its job before it acts on anything but a stop. */
+    /** The default for a state that finishes its job before it acts on any change except a stop. */
     @Override
     default Step desiredStateChanged(Event.DesiredStateChanged event) {
         return DesiredStates.take(state(), event, taken -> DesiredStates.stopOrGoOn(taken, now()));

@@ -6,16 +6,16 @@ import io.kmirrord.statemachine.decision.FailureCode;
 import java.util.List;
 
 /**
- * Reacts to tombstones that the source removed before they were copied: by a pause, an outage, or a copy that takes longer than
- * they last (hazards.md#missed-tombstones). Nothing from there on was appended yet.
+ * Handles tombstones that the source removed before they were replicated, because a pause, an outage or a catch-up outlasted their
+ * retention (hazards.md#missed-tombstones). No record from that offset on has been appended yet.
  */
 public final class LongPause {
     private LongPause() {}
 
     /**
-     * Says what was found.
+     * Returns the failure that describes the missed tombstones.
      *
-     * @param offset from which on the source removed records that were not copied
+     * @param offset from which the source removed unreplicated records
      * @param lastMs the lowest {@code delete.retention.ms} on the source since the last contact
      */
     public static Failure failure(Memory memory, long offset, long lastMs, long nowMs) {
@@ -46,7 +46,8 @@ public final class LongPause {
     static Step found(PartitionState.Mirroring state, Failure failure, Now now) {
         Core core = state.core();
         Memory memory = core.memory();
-        // A new copy would take as long as one that never came to the end: only an operator may ask for that.
+        // If replication never caught up, a new attempt from scratch would take just as long, so only an operator may
+        // request it.
         boolean byItself = core.settings().onLongPause() == Settings.OnLongPause.FULL_COPY && memory.contactMs() > 0;
         if (!byItself && !memory.mayStartOver() && !isRequested(core)) {
             return Entry.failed(state, failure, now);
@@ -54,13 +55,13 @@ public final class LongPause {
         return copyAnew(core, failure, now);
     }
 
-    /** Begins a copy anew; the operator's word for it counts once. */
+    /** Starts replication from scratch; the operator's consent is valid once. */
     static Step copyAnew(Core core, Failure failure, Now now) {
         Memory anew = core.memory()
                 .withContactMs(Memory.BEGINS_ANEW)
                 .withFailedRevision(core.desired().revision());
         return Entry.preparing(core.withMemory(anew), now, "copied anew, as " + failure.detail())
-                // What was fetched before is still being appended.
+                // Previously fetched batches are still being appended.
                 .after(List.of(new Effect.StopFetcher(core.effectId())));
     }
 

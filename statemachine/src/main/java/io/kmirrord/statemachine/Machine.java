@@ -3,19 +3,19 @@ package io.kmirrord.statemachine;
 
 import io.kmirrord.statemachine.PartitionState.Led;
 
-/** The machine of a mirror partition. Pure and thread-safe. */
+/** The state machine of a mirror partition. Pure and thread-safe. */
 public final class Machine {
 
     private Machine() {}
 
     /**
-     * Takes one event.
+     * Handles one event.
      *
-     * <p>A result whose identity is not that of the last move is late: it is ignored in every state.
+     * <p>A result whose id is not that of the last transition is stale: it is ignored in every state.
      *
      * @param now wall clock and one random draw
-     * @return the next state and what must be done, see {@link Effect} for the order; an event that cannot be caused
-     *     by the effects of this state is rejected and changes nothing
+     * @return the next state and the effects to execute, see {@link Effect} for the order; an event that cannot be caused by the effects of
+     *     this state is rejected and changes nothing
      */
     public static Step step(PartitionState state, Event event, Now now) {
         if (event instanceof Event.Result result && isLate(state, result)) {

@@ -6,36 +6,35 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Facts that a partition keeps across states, about this generation and the previous one. Persisted inside every state.
- * Immutable.
+ * Facts that a partition keeps across states, about this generation and the previous one. Persisted inside every state. Immutable.
  *
- * @param touch what was done to the log
+ * @param touch how far the log was changed
  * @param sourceClusterId cluster read by this generation, null until first read
  * @param lastStop stop of the generation before, with the stop epoch of the last one that replicated; null if none is known
- * @param plannedCut a cut whose barrier was not reached yet
+ * @param plannedCut a truncation whose barrier was not reached yet
  * @param failures consecutive ones, 0 after progress
- * @param contactMs when the copy last held all that the source had, or up to 20 minutes earlier; negative: it never did since
- *     it began at that time; {@link #BEGINS_ANEW}; 0 if not known
- * @param openEpoch leader epoch under which the fence of this generation came into force: no local batch of any replica is
- *     newer; -1 before
- * @param gaps what this generation misses of the source
+ * @param contactMs when the partition was last caught up, or up to 20 minutes earlier; negative: it has not caught up since it started at
+ *     that time; {@link #BEGINS_ANEW}; 0 if not known
+ * @param openEpoch leader epoch under which the fence of this generation came into force: no local batch of any replica is newer; -1 before
+ * @param gaps source records that this generation lacks
  * @param failedRevision revision of the desired state under which it FAILED last, -1 if it never did
- * @param cuts what this generation removed from the log
- * @param heldSinceMs when this copy stopped to follow the log start of the source, see {@link
- *     io.kmirrord.statemachine.decision.FollowedStart}; 0 while it follows
- * @param heldStart log start of the source at that time, 0 if not known: the delay is that of the records below
- * @param chosenStart where an operator let the source's own copy of this log begin; 0 if that copy is whole. Up to here the
- *     source's log start says nothing of removed records
- * @param firstOffset where this copy was to begin when it last began anew; 0 if it never did. Its first batch may begin earlier
+ * @param cuts truncations of this generation
+ * @param heldSinceMs when this partition stopped following the log start of the source, see
+ *     {@link io.kmirrord.statemachine.decision.FollowedStart}; 0 while it follows
+ * @param heldStart log start of the source at that time, 0 if not known: the delay applies to the records below it
+ * @param chosenStart the operator's start offset for the source's own mirror of this log; 0 if it was replicated in full. Up to this
+ *     offset, the source's log start does not indicate deleted records
+ * @param firstOffset the planned start offset of the log's last restart; 0 if it never restarted. Its first batch may start earlier
  * @param anchor of the last restart of the log, in this generation or an earlier one
- * @param reversedStart the higher log start offset of both clusters when this cluster became the mirror of its former mirror; 0 if
- *     it never did. Its own counts only up to {@link SourcePosition.Known#unfollowedBelow}.
- *     A difference of the log start offsets below it is no deletion that the mirror has to follow, and no loss
- * @param highestSourceEpoch the highest SLE under which this generation could replicate, -1 if not known. A restore can lower the
- *     SLE, and batches up to this epoch are still no foreign writes (hazards.md#restored-source)
+ * @param reversedStart the higher log start offset of both clusters when this cluster became the mirror of its former mirror; 0 if it never
+ *     did. Its own counts only up to {@link SourcePosition.Known#unfollowedBelow}. A difference of the log start offsets below it is
+ *     neither a deletion that the mirror has to follow nor a loss
+ * @param highestSourceEpoch the highest SLE under which this generation could replicate, -1 if not known. A restore can lower the SLE, and
+ *     batches up to this epoch are still not foreign writes (hazards.md#restored-source)
  * @param offsetGaps unused offsets of the source, and of this stop
  * @param continuity evidence that the log differs from the source, or may
- * @param mayStartOver the start had {@code --overwrite-local}, and the log has not caught up since, so that consent covers missed tombstones
+ * @param mayStartOver the start had {@code --overwrite-local}, and the log has not caught up since, so that consent covers missed
+ *     tombstones
  */
 public record Memory(
         Touch touch,
@@ -59,13 +58,15 @@ public record Memory(
         Continuity continuity,
         boolean mayStartOver) {
 
-    /** Instead of a time: keys were deleted at the source that may live on in this copy, which has to begin anew. */
+    /**
+     * Sentinel for the contact time: keys that were deleted on the source may remain in this log, which must be replicated from scratch.
+     */
     static final long BEGINS_ANEW = -1;
 
     /** The tolerated difference between the wall clocks of two hosts. */
     private static final long CLOCKS_MS = 300_000;
 
-    /** Memory of a generation that begins. */
+    /** Returns the memory of a new generation. */
     public static Memory beginning(@Nullable Position lastStop) {
         return new Memory(
                 Touch.UNTOUCHED,
@@ -99,7 +100,7 @@ public record Memory(
         return touch == Touch.MIRRORED || beginsAnew();
     }
 
-    /** The same of a log that is not known to be a copy. */
+    /** Returns the same for a log that is not known to be mirrored. */
     Memory ofLocalLog() {
         return beginning(lastStop).with(copy -> {
             copy.sourceClusterId = sourceClusterId;
@@ -124,7 +125,7 @@ public record Memory(
         return with(copy -> copy.contactMs = nowMs);
     }
 
-    /** The same as another host reads it: what its clock says is later than it was by no more than this leaves. */
+    /** Returns the memory as another host reads it, with the contact time moved back by the tolerated clock skew. */
     Memory fromAnotherHost() {
         boolean time = contactMs != 0 && contactMs != BEGINS_ANEW;
         long earlier = Math.max(Math.abs(contactMs) - CLOCKS_MS, 2);
@@ -141,12 +142,12 @@ public record Memory(
             if (cut != null && cut.restart()) {
                 copy.firstOffset = cut.offset();
             } else if (cut != null && cut.offset() < firstOffset) {
-                copy.firstOffset = 0; // it was planned to begin anew, and did not
+                copy.firstOffset = 0; // the planned restart did not happen
             }
         });
     }
 
-    /** Returns where a copy with this log start begins: its first batch may hold records from before that. */
+    /** Returns where the mirrored data starts, given the log start offset: the first batch may contain earlier records. */
     public long copyStart(long logStart) {
         return Math.max(logStart, firstOffset);
     }
@@ -235,7 +236,7 @@ public record Memory(
                 copy.mayStartOver);
     }
 
-    /** The components that change within a generation, as they are before a change. */
+    /** A mutable copy of the components that change within a generation. */
     private final class Copy {
         private Touch touch = Memory.this.touch;
         private @Nullable String sourceClusterId = Memory.this.sourceClusterId;

@@ -8,7 +8,7 @@ import io.kmirrord.statemachine.decision.FailureCode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Handles events in MIRRORING, while the copy fetches and appends. */
+/** Handles events in MIRRORING, while the partition fetches and appends. */
 record MirroringCells(PartitionState.Mirroring state, Now now) implements LedCells {
     @Override
     public Step resume(String reason) {
@@ -113,7 +113,7 @@ record MirroringCells(PartitionState.Mirroring state, Now now) implements LedCel
                 : Entry.failed(state.with(core), failure, now);
     }
 
-    /** Nothing is copied behind a hole: PREPARING makes the log begin anew where the source does. */
+    /** Nothing is appended after a gap: PREPARING restarts the log at the source's log start offset. */
     @Override
     public Step gapFound(Event.GapFound event) {
         Core core = state.core();

@@ -5,7 +5,7 @@ package io.kmirrord.statemachine;
  * Time of a step, and its one random draw. Immutable.
  *
  * @param epochMs wall clock, milliseconds since 1970
- * @param random at least 0, below 1; used for jitter alone
+ * @param random at least 0, below 1; used only for jitter
  */
 public record Now(long epochMs, double random) {
     public Now {

@@ -36,7 +36,7 @@ public record OffsetGaps(List<Range> source, long own) {
     /**
      * Parses the size of a gap.
      *
-     * @throws IllegalArgumentException with the value and what is accepted
+     * @throws IllegalArgumentException with the value and the accepted range
      */
     public static long parse(String text) {
         long size = text.matches("[0-9]{1,10}") ? Long.parseLong(text) : -1;

@@ -7,7 +7,7 @@ import java.util.UUID;
  * Names a mirror partition. Immutable.
  *
  * @param mirror name of the mirror
- * @param topicId topic id, the same at source and destination
+ * @param topicId topic id, the same on source and destination
  * @param partition 0 or more
  */
 public record PartitionId(String mirror, UUID topicId, int partition) {

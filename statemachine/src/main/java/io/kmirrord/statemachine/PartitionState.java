@@ -11,7 +11,7 @@ public sealed interface PartitionState {
 
     PartitionId partition();
 
-    /** Returns what this state does with events. */
+    /** Returns the event handlers of this state. */
     EventHandler<Step> cells(Now now);
 
     /** A state of a partition that this daemon acts for. */
@@ -24,7 +24,7 @@ public sealed interface PartitionState {
         @Override
         LedCells cells(Now now);
 
-        /** Name of the job or step that is under way, empty in a state that has none. */
+        /** Name of the job or step that is in progress, empty in a state that has none. */
         default String jobName() {
             return "";
         }
@@ -35,7 +35,7 @@ public sealed interface PartitionState {
         }
     }
 
-    /** Nothing is recorded, or the leader is elsewhere: this daemon does not act. */
+    /** Nothing is recorded, or another broker is the leader: this daemon does not act. */
     record Unknown(PartitionId partition) implements PartitionState {
         @Override
         public StateName name() {
@@ -73,7 +73,7 @@ public sealed interface PartitionState {
         }
     }
 
-    /** Raises the DLE above a source leader epoch. Ends with the leadership that the raise makes. */
+    /** Raises the DLE above a source leader epoch. Ends with the resulting leadership. */
     record EpochFencing(Core core, int sourceLeaderEpoch) implements Led {
         @Override
         public StateName name() {
@@ -172,7 +172,7 @@ public sealed interface PartitionState {
      * Becomes writable.
      *
      * @param position LME and LMO, null until step 3; once recorded never changed in this generation
-     * @param stopEpoch E, -1 until the fence was answered with it
+     * @param stopEpoch E, -1 until the fence's result reports it
      * @param mark as {@link Recorded#mark}, -1 until step 6
      * @param describedEnd in SALVAGING, the log end offset up to which all batches are known to be mirrored; else -1
      */
@@ -229,9 +229,9 @@ public sealed interface PartitionState {
     /**
      * Waits for its next retry, or for an operator.
      *
-     * @param previous state to go back to, never itself FAILED
+     * @param previous state to return to, never itself FAILED
      * @param attempt n of at most {@code settings.retry.maxAttempts}
-     * @param nextRetryMs wall clock of the next retry, -1 if none comes by itself
+     * @param nextRetryMs wall clock of the next retry, -1 if there is no automatic retry
      */
     record Failed(Core core, Failure failure, Led previous, int attempt, long nextRetryMs) implements Led {
         @Override

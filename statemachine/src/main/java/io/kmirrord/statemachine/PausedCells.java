@@ -3,7 +3,9 @@ package io.kmirrord.statemachine;
 
 /** Handles events in PAUSED: waits for another desired state. */
 record PausedCells(PartitionState.Paused state, Now now) implements LedCells {
-    /** Written anew where the pause goes on: else a leader of before that sleeps could still write what everybody sees. */
+    /**
+     * Writes the state again if the pause continues. Otherwise a stalled former leader could still write the record that all readers see.
+     */
     @Override
     public Step resume(String reason) {
         return state.core().mustPause()

@@ -2,18 +2,18 @@
 package io.kmirrord.statemachine;
 
 /**
- * Position at which a log stopped to be a copy: LME and LMO of a stop. Immutable.
+ * Position at which a log stopped being mirrored: LME and LMO of a stop. Immutable.
  *
  * @param sourceClusterId cluster that was mirrored, empty if nothing is known
  * @param lme last mirror epoch, -1 if the log held no epoch
  * @param lmo last mirror offset: first offset that is not the source's; -1 if nothing is known
  * @param stopEpoch E of the stop that recorded this, -1 if not known
- * @param contactMs when the copy last held all that the source had, or began; 0 if not known
- * @param lastBatch the header of the batch before LMO in Base64, which a failback compares once compaction has removed that batch;
- *     empty if it was not recorded
+ * @param contactMs when the partition was last caught up, or started; 0 if not known
+ * @param lastBatch the header of the batch before LMO in Base64, which a failback compares once compaction has removed that batch; empty if
+ *     it was not recorded
  */
 public record Position(String sourceClusterId, int lme, long lmo, int stopEpoch, long contactMs, String lastBatch) {
-    /** A log of which nothing is known to be the source's. */
+    /** The position of a log with no records that are known to be the source's. */
     public static final Position NOTHING = new Position("", -1, -1, -1, 0);
 
     /** Creates a position without its last batch. */

@@ -44,7 +44,8 @@ record PreparingCells(Preparing state, Now now) implements AligningCells {
                 memory.beginsAnew());
         Core next = core.withMemory(memory.withContact(event.sourceClusterId(), lastContactMs(event)))
                 .next();
-        // A copy that is made anew within its generation is fenced already; a phase never moves backwards.
+        // A partition that restarts from scratch within its generation is already fenced; a phase never moves
+        // backwards.
         FencePhase phase = memory.touch() == Touch.MIRRORED ? FencePhase.MIRRORING : FencePhase.PREPARING;
         return Step.move(
                 new Preparing(next, new PreparingJob.Fencing(base)),
@@ -52,7 +53,9 @@ record PreparingCells(Preparing state, Now now) implements AligningCells {
                 new Effect.PutFence(next.effectId(), phase, false));
     }
 
-    /** Returns where a full copy begins: at the source's log start, or later where the operator chose that. */
+    /**
+     * Returns where replication from scratch starts: at the source's log start offset, or at the operator's start offset if that is higher.
+     */
     private long firstWanted(Event.PositionRead event) {
         Core core = state.core();
         long chosen = core.memory().anchor().wanted(core.chosenStart());
@@ -79,7 +82,7 @@ record PreparingCells(Preparing state, Now now) implements AligningCells {
                 : null;
     }
 
-    /** When log and source were last known to hold the same, 0 if not known. */
+    /** Returns when the log was last known to match the source, 0 if unknown. */
     private long lastContactMs(Event.PositionRead event) {
         Memory memory = state.core().memory();
         if (memory.touch() == Touch.MIRRORED) {

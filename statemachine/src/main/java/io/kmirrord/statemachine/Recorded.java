@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Persisted part of a state: the value of a MirrorPartitionState record. Enough for another daemon to go on, and for
- * an operator to read. Immutable.
+ * Persisted part of a state: the value of a MirrorPartitionState record. Enough for another daemon to continue, and for an operator to
+ * read. Immutable.
  *
  * @param id order of the record among all of its partition: the greatest wins
  * @param job name of the job or step within the state, for the reader; empty if there is none
@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param sourceLeaderEpoch of EPOCH_FENCING, else -1
  * @param position LME and LMO, from STOPPING on
  * @param stopEpoch E, -1 if not known
- * @param mark offset of the mark; LMO - 1 if it was omitted, because every release expects client writes from the next offset; -1 if
- *     this stop has recorded neither
+ * @param mark offset of the mark; LMO - 1 if it was omitted, because every release expects client writes from the next offset; -1 if this
+ *     stop has recorded neither
  * @param failure of FAILED
  * @param attempt of FAILED, else 0
  * @param nextRetryMs of FAILED, else -1
- * @param sinceMs wall clock of the move
+ * @param sinceMs wall clock of the transition
  */
 public record Recorded(
         EffectId id,
@@ -87,7 +87,7 @@ public record Recorded(
                 .orElse(0);
     }
 
-    /** Returns whether the last salvage belongs to a truncation that the replicas have not confirmed, and that may not have been made. */
+    /** Returns whether the last salvage belongs to a truncation that the replicas have not confirmed, and that may not have happened. */
     public boolean isTruncating() {
         PlannedCut planned = memory.plannedCut();
         return position == null
@@ -119,7 +119,7 @@ public record Recorded(
         return memory.mirroredBelowEpoch(stopEpoch);
     }
 
-    /** The same of a log that is not known to be a copy: it is prepared first. */
+    /** Returns the same for a log that is not known to be mirrored, and so is prepared first. */
     Recorded ofLocalLog() {
         return new Recorded(
                 id,

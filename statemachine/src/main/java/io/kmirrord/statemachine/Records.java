@@ -9,10 +9,7 @@ import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import java.util.Set;
 
-/**
- * Converts a state to its persisted record and back. Jobs are not restored: a leadership begins a state again at its
- * first.
- */
+/** Converts a state to its persisted record and back. Jobs are not restored: a new leadership restarts a state at its first job. */
 final class Records {
 
     private static final Set<FailureCode> DIVERGED =

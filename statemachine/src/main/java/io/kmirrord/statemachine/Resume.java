@@ -4,8 +4,8 @@ package io.kmirrord.statemachine;
 import io.kmirrord.statemachine.PartitionState.Led;
 
 /**
- * Enters a state again: after a change of leadership, at a retry, when an operator recovers. Never remembers a job: a
- * position in the log is worth nothing under another leadership.
+ * Re-enters a state after a leadership change, on a retry, or when an operator recovers the partition. Never resumes a job: a log position
+ * is not valid under another leadership.
  */
 final class Resume {
     private Resume() {}

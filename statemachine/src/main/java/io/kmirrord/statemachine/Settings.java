@@ -5,20 +5,18 @@ import io.kmirrord.statemachine.decision.CutLimits;
 import io.kmirrord.statemachine.decision.RetryPolicy;
 
 /**
- * Settings of the mirror and the topic that decisions read. They come with events and are never persisted with a state.
- * Immutable.
+ * Settings of the mirror and the topic that decisions read. They come with events and are never persisted with a state. Immutable.
  *
- * @param limits largest cut without confirmation
+ * @param limits largest truncation without confirmation
  * @param retry of failures
  * @param supportUncleanElection {@code mirror.support.unclean.leader.election}
  * @param onGap {@code on.gap}
- * @param onLongPause what a copy does whose source removed tombstones before they were copied
- *     (hazards.md#missed-tombstones)
- * @param compacted cleanup.policy of the topic holds {@code compact}
- * @param shrinkDelayMs how long a copy does not follow a source that keeps much less than it; 0: follows at once, {@link
- *     Long#MAX_VALUE}: never
+ * @param onLongPause the reaction if the source removed tombstones before they were replicated (hazards.md#missed-tombstones)
+ * @param compacted cleanup.policy of the topic contains {@code compact}
+ * @param shrinkDelayMs how long a partition waits before it follows a source that retains much less; 0: follows immediately,
+ *     {@link Long#MAX_VALUE}: never
  * @param consistentWindowMs how far a consistent failover can go back; 0 if the mirror does not enable it
- * @param history what the topic keeps if it is that of a former source
+ * @param history which records the topic keeps if this cluster is its former source
  */
 public record Settings(
         CutLimits limits,
@@ -31,10 +29,10 @@ public record Settings(
         long consistentWindowMs,
         History history) {
 
-    /** A tombstone outlives two passes of the log cleaner, which rests 15 s after one that found nothing to do. */
+    /** A tombstone outlives two passes of the log cleaner, which backs off for 15 s after a pass that found nothing to do. */
     public static final long SHORTEST_TOMBSTONE_MS = 15_000;
 
-    /** The maximum age of the recorded contact time while the copy is caught up. */
+    /** The maximum age of the recorded contact time while the partition is caught up. */
     private static final long CONTACT_MS = 900_000;
 
     /** Creates the settings of a mirror without consistent failover. */
@@ -105,28 +103,31 @@ public record Settings(
         OWN_RETENTION
     }
 
-    /** Reactions to retention at the source that overtook the mirror. */
+    /** Reactions to retention on the source that overtook the mirror. */
     public enum OnGap {
         CONTINUE,
         FAIL
     }
 
-    /** Reactions to tombstones that the source removed before they were copied: keys deleted there would live on here. */
+    /**
+     * Reactions to tombstones that the source removed before they were replicated: keys deleted on the source would remain on the
+     * destination.
+     */
     public enum OnLongPause {
-        /** The copy begins anew by itself. */
+        /** The partition is automatically replicated from scratch. */
         FULL_COPY,
         /** The partition is FAILED until an operator decides. */
         FAIL,
-        /** The copy goes on. */
+        /** Replication continues. */
         IGNORE
     }
 
     /**
-     * Returns whether the source may have removed tombstones that a copy has not read, of keys that it holds
+     * Returns whether the source may have removed unreplicated tombstones of keys that the mirror partition contains
      * (hazards.md#missed-tombstones).
      *
-     * @param contactMs when the copy held all that the source had, or was empty; 0 if not known
-     * @param lastMs how long a tombstone lasts at the source: its {@code delete.retention.ms}
+     * @param contactMs when the partition was last caught up, or was empty; 0 if not known
+     * @param lastMs how long the source retains a tombstone: its {@code delete.retention.ms}
      */
     public boolean tombstonesMayBeGone(long contactMs, long lastMs, long nowMs) {
         return onLongPause != OnLongPause.IGNORE
@@ -134,7 +135,7 @@ public record Settings(
                 && nowMs - contactMs > Math.max(lastMs, SHORTEST_TOMBSTONE_MS);
     }
 
-    /** Returns whether a copy that holds all that the source has is to note that again. */
+    /** Returns whether a caught-up partition must record its contact time again. */
     boolean contactIsDue(Memory memory, long nowMs) {
         return memory.contactMs() <= 0 || memory.mayStartOver() || nowMs - memory.contactMs() > CONTACT_MS;
     }

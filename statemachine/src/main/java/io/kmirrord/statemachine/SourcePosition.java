@@ -4,24 +4,24 @@ package io.kmirrord.statemachine;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Position of a partition in the source's own state topic, for a cluster that wants to mirror it from there. */
+/** Position of a partition in the source's own state topic, for a cluster that wants to mirror it from that source. */
 public sealed interface SourcePosition {
 
-    /** Readable, and the source never mirrored this partition from us. */
+    /** The state topic is readable, and the source never mirrored this partition from this cluster. */
     record Absent() implements SourcePosition {}
 
     /**
-     * The source mirrored this partition from us and stopped.
+     * The source mirrored this partition from this cluster and stopped.
      *
-     * @param lme an epoch of our numbering, -1 if its log held none
-     * @param lmo first offset that is not ours
-     * @param contactMs when it last held all that we had, or began to read from us; 0 if not known
-     * @param chosenStart where an operator let its copy begin, 0 if it is whole: we may hold records from before that
+     * @param lme a leader epoch of this cluster, -1 if the source's log had none
+     * @param lmo first offset that was not mirrored from this cluster
+     * @param contactMs when the source was last caught up, or started to replicate; 0 if not known
+     * @param chosenStart the operator's start offset for that mirror, 0 if it replicated in full; this cluster may have earlier records
      * @param mirroredBelowEpoch see {@link Recorded#mirroredBelowEpoch}
-     * @param unfollowedBelow below this offset it may have kept records that we had deleted before its stop
-     * @param offsetGaps in its log
-     * @param proof that its log had diverged from ours; null if it has none
-     * @param unverified whether it stopped while its log was suspected to differ from ours
+     * @param unfollowedBelow below this offset the source may have kept records that this cluster had deleted before the stop
+     * @param offsetGaps in the source's log
+     * @param proof that the source's log had diverged from this cluster's; null if it has none
+     * @param unverified whether the source stopped while its log was suspected to differ from this cluster's
      */
     record Known(
             int lme,
@@ -46,7 +46,7 @@ public sealed interface SourcePosition {
             this(lme, lmo, contactMs, chosenStart, mirroredBelowEpoch, unfollowedBelow, offsetGaps, null, false);
         }
 
-        /** Creates the position of a copy that is whole. */
+        /** Creates the position of a log that was replicated in full. */
         public Known(int lme, long lmo, long contactMs) {
             this(lme, lmo, contactMs, 0, -1, 0, OffsetGaps.NONE);
         }
@@ -58,16 +58,16 @@ public sealed interface SourcePosition {
      */
     record Skipped(long lmo) implements SourcePosition {}
 
-    /** Anything that is not an answer. Never treated as absent (hazards.md#full-copy-after-a-drill). */
+    /** The position could not be determined. Never treated as absent (hazards.md#full-copy-after-a-drill). */
     record Unreadable(String detail) implements SourcePosition {}
 
-    /** The source mirrors this topic from us, directly or through others. */
+    /** The source mirrors this topic from this cluster, directly or through other clusters. */
     record Loop(List<String> mirrors) implements SourcePosition {
         public Loop {
             mirrors = List.copyOf(mirrors);
         }
     }
 
-    /** The reverse mirror at the source is not STOPPED for this partition. */
+    /** The reverse mirror on the source is not STOPPED for this partition. */
     record ReverseNotStopped(String mirror, String state) implements SourcePosition {}
 }

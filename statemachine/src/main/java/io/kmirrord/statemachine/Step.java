@@ -7,13 +7,13 @@ import java.util.List;
  * Result of a step. Immutable.
  *
  * @param next the state from now on
- * @param effects in the order in which they must be done, see {@link Effect}
- * @param outcome which kind of cell of the matrix this was
+ * @param effects in the order in which they must be executed, see {@link Effect}
+ * @param outcome the kind of cell in the transition matrix
  * @param reason one phrase for the log
  */
 public record Step(PartitionState next, List<Effect> effects, Outcome outcome, String reason) {
 
-    /** Kinds of cells. */
+    /** Kinds of cells in the transition matrix. */
     public enum Outcome {
         /** The state or its data changed, or effects follow. */
         MOVE,

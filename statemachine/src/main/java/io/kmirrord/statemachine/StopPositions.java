@@ -3,14 +3,14 @@ package io.kmirrord.statemachine;
 
 import org.jspecify.annotations.Nullable;
 
-/** Step 3 of STOPPING: up to where a log is the source's. */
+/** Step 3 of STOPPING: determines the position up to which a log is the source's. */
 final class StopPositions {
 
     private StopPositions() {}
 
     /**
-     * Returns LME and LMO. A generation that never became a copy knows nothing new: the stop before it still holds, as
-     * far as the log still reaches.
+     * Returns LME and LMO. A generation that never replicated has no new position: that of the previous stop remains valid, up to the
+     * current log end.
      */
     static Position of(PartitionState.Stopping state, Event.HighWatermarkReached end) {
         long leo = end.leo();

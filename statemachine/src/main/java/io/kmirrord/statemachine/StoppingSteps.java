@@ -46,7 +46,7 @@ final class StoppingSteps {
                 new Stopping(at.core(), at.step(), position, at.stopEpoch(), at.mark()), position, known, now);
     }
 
-    /** Steps 3 to 7 as far as they are still to be done. {@code recorded} is whether the state topic has the position. */
+    /** Runs the remainder of steps 3 to 7. {@code recorded} is whether the state topic has the position. */
     private static Step afterPosition(Stopping state, Position position, boolean recorded, Now now) {
         int stopEpoch = state.stopEpoch();
         if (stopEpoch < 0) {
@@ -118,7 +118,7 @@ final class StoppingSteps {
                 id -> new Effect.OpenPartition(id, state.stopEpoch()));
     }
 
-    /** The fence is of a later generation: ends this one without opening, its transactions left to the next. */
+    /** Ends this generation without opening, because the fence is of a later one. Open transactions are left to the next generation. */
     static Step overtaken(Stopping state, Now now) {
         Position position = state.position();
         if (position != null) {

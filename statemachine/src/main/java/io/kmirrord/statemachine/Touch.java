@@ -5,7 +5,7 @@ package io.kmirrord.statemachine;
 public enum Touch {
     /** Nothing: every local record and every local transaction is still there. */
     UNTOUCHED,
-    /** A cut was begun; the log is not yet known to be a prefix of the source's. */
+    /** A truncation was started; the log is not yet known to be a prefix of the source's. */
     CUT,
     /** The log is a prefix of the source's and may have grown by its batches. */
     MIRRORED

@@ -8,12 +8,12 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** The heart stays pure: no clock, thread, I/O, logging; Jackson in one package. */
+/** Checks that the state machine stays pure: no clock, thread, I/O or logging, and Jackson in only one package. */
 @AnalyzeClasses(packages = "io.kmirrord.statemachine", importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
 
     @ArchTest
-    static final ArchRule everythingButTheCodecNeedsValuesAlone = classes()
+    static final ArchRule everythingButTheCodecDependsOnlyOnValueTypes = classes()
             .that()
             .resideOutsideOfPackage("..codec..")
             .should()
@@ -39,7 +39,7 @@ final class ArchitectureTest {
                     "org.jspecify..");
 
     @ArchTest
-    static final ArchRule theMachineNeedsNothingOfTheSharedModel = classes()
+    static final ArchRule theStateMachineDoesNotDependOnTheSharedModel = classes()
             .that()
             .resideInAnyPackage("io.kmirrord.statemachine", "io.kmirrord.statemachine.decision")
             .should()
@@ -48,7 +48,7 @@ final class ArchitectureTest {
                     "io.kmirrord.statemachine", "io.kmirrord.statemachine.decision", "java..", "org.jspecify..");
 
     @ArchTest
-    static final ArchRule nothingAsksAClockOrAThread = com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses()
+    static final ArchRule noClassUsesAClockOrAThread = com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses()
             .should()
             .callMethod(System.class, "currentTimeMillis")
             .orShould()

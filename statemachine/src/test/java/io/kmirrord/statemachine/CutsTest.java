@@ -13,7 +13,7 @@ final class CutsTest {
     }
 
     @Test
-    void cutsAddUpAndTheNewestAreKept() {
+    void truncationsAddUpAndTheNewestAreKept() {
         Cuts cuts = Cuts.NONE;
         for (int step = 1; step <= Cuts.KEPT + 2; step++) {
             cuts = cuts.with(cut(step, 60, 70), false);
@@ -25,7 +25,7 @@ final class CutsTest {
     }
 
     @Test
-    void whatIsSavedAgainBeforeTheBarrierCountsOnce() {
+    void recordsSalvagedAgainBeforeTheBarrierCountOnce() {
         Cuts once = Cuts.NONE.with(cut(1, 60, 80), false);
         assertThat(once.with(cut(5, 60, 81), true)).isEqualTo(new Cuts(1, 21, 210, List.of(cut(5, 60, 81))));
         assertThat(once.with(cut(5, 40, 80), true))
@@ -37,7 +37,7 @@ final class CutsTest {
     }
 
     @Test
-    void whatRemovesNothingIsNoCut() {
+    void aTruncationThatRemovesNothingIsNotCounted() {
         assertThat(Cuts.NONE.with(cut(1, 60, 60), false)).isEqualTo(Cuts.NONE);
     }
 }

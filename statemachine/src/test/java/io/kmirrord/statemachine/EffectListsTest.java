@@ -16,13 +16,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The effects that each state and job can ask for, in their order, by trying every state against every event. The golden file
- * lists the places between them, at each of which the tests on real brokers crash a daemon.
+ * Derives the effects that each state and job can request, in order, by applying every event to every state. The golden file lists the
+ * points between them, at each of which the tests on real brokers crash a daemon.
  */
 final class EffectListsTest {
     private static final Path GOLDEN = Path.of("src/test/resources/io/kmirrord/statemachine/effects.md");
 
-    /** Every list of a step, cut where it passes from one state to the next. */
+    /** Returns the effect list of every step, split where it passes from one state to the next. */
     private static List<List<EffectName>> lists() {
         List<List<EffectName>> lists = new ArrayList<>();
         for (PartitionState state : MatrixSamples.states()) {
@@ -55,7 +55,7 @@ final class EffectListsTest {
     }
 
     @Test
-    void theListsAreAsTheGoldenFileSays() throws IOException {
+    void theEffectListsMatchTheGoldenFile() throws IOException {
         String rendered = render();
         if (Boolean.getBoolean("golden.update")) {
             Files.writeString(GOLDEN, rendered);
@@ -66,7 +66,7 @@ final class EffectListsTest {
     }
 
     @Test
-    void theSamplesAskForEveryEffectThatThereIs() {
+    void theSamplesRequestEveryEffect() {
         Set<String> known = Stream.of(Effect.class.getPermittedSubclasses())
                 .map(Class::getSimpleName)
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -75,7 +75,7 @@ final class EffectListsTest {
     }
 
     @Test
-    void everyJobAsksForSomething() {
+    void everyJobRequestsAnEffect() {
         Set<String> jobs = Stream.concat(
                         Stream.of(PreparingJob.class, Alignment.class)
                                 .flatMap(job -> Stream.of(job.getPermittedSubclasses()))

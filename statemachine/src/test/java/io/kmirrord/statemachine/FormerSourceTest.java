@@ -53,7 +53,7 @@ final class FormerSourceTest {
     }
 
     @Test
-    void onlyAnExplicitChoiceGivesUpTheOwnRetention() {
+    void onlyAnExplicitChoiceOverridesTheTopicsOwnRetention() {
         assertThat(settings("source.shrink.delay.ms", "0").withOwnRetention().history())
                 .isEqualTo(Settings.History.OWN_RETENTION);
         assertThat(settings("on.source.shrink", "apply").withOwnRetention().history())

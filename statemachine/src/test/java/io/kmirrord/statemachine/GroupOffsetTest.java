@@ -41,7 +41,7 @@ final class GroupOffsetTest {
     }
 
     @Test
-    void theSourcesOffsetIsTakenOverWithItsEpoch() {
+    void theSourceOffsetIsSyncedWithItsEpoch() {
         assertThat(sync(60, -1, FIRST)).isEqualTo(new Commit(60, true));
         assertThat(sync(60, 50, 50)).isEqualTo(new Commit(60, true));
         assertThat(sync(80, 50, 50)).isEqualTo(new Commit(80, true));
@@ -65,15 +65,15 @@ final class GroupOffsetTest {
     }
 
     @Test
-    void theEpochIsMadeUpForOnceTheOffsetIsTheSourcesAgain() {
+    void theEpochIsRestoredOnceTheOffsetMatchesTheSourceAgain() {
         Situation reached = new Situation(MIRRORING, 10, 80, at(60), new Committed(60, -1), 60, false, NO_CUT);
         assertThat(GroupOffset.decide(reached)).isEqualTo(new Commit(60, true));
     }
 
-    /** Everything else calls for a commit: another place, above a cut, at first sight. */
+    /** All other inputs call for a commit: a different offset, above a truncation, at the first sync. */
     @ParameterizedTest
     @EnumSource
-    void i5OnlyAGroupWithoutMembersInAPartitionThatMirrorsIsTouched(StateName state) {
+    void i5OnlyAnInactiveGroupInAMirroringPartitionIsChanged(StateName state) {
         for (long local : new long[] {-1, 5, 30, 70, 90}) {
             assertThat(GroupOffset.decide(in(state, true, local, 20)))
                     .isEqualTo(leave(state == MIRRORING ? Reason.GROUP_ACTIVE : Reason.NOT_MIRRORING));
@@ -87,13 +87,13 @@ final class GroupOffsetTest {
     }
 
     @Test
-    void aGroupThatExistsOnlyHereIsUntouched() {
+    void aGroupThatExistsOnlyOnTheDestinationIsUnchanged() {
         assertThat(sync(-1, 70, FIRST)).isEqualTo(leave(Reason.NOT_AT_SOURCE));
         assertThat(sync(-1, -1, FIRST)).isEqualTo(leave(Reason.NOT_AT_SOURCE));
     }
 
     @Test
-    void anOffsetNeverGoesBackUnlessTheSourceDid() {
+    void anOffsetMovesBackwardsOnlyIfItDidOnTheSource() {
         assertThat(sync(60, 70, 60)).isEqualTo(leave(Reason.LOCAL_AHEAD));
         assertThat(sync(65, 70, 60)).isEqualTo(leave(Reason.LOCAL_AHEAD));
         assertThat(sync(90, 85, 90)).as("the log is behind for a while").isEqualTo(leave(Reason.LOCAL_AHEAD));
@@ -101,12 +101,12 @@ final class GroupOffsetTest {
     }
 
     @Test
-    void theFirstSyncOfAGenerationGoesBack() {
+    void theFirstSyncOfAGenerationMovesAnOffsetBackwards() {
         assertThat(sync(60, 70, FIRST)).isEqualTo(new Commit(60, true));
     }
 
     @Test
-    void anOffsetAboveACutGoesBackToTheSources() {
+    void anOffsetAboveATruncationIsResetToTheSourceOffset() {
         assertThat(GroupOffset.decide(situation(60, 70, 60, 40))).isEqualTo(new Commit(60, true));
         assertThat(GroupOffset.decide(situation(60, 70, 60, 70)))
                 .as("the cut is not below it")
@@ -114,13 +114,13 @@ final class GroupOffsetTest {
     }
 
     @Test
-    void aGroupThatExistsOnlyHereGoesBackToTheCut() {
+    void aDestinationOnlyGroupIsResetToTheTruncationOffset() {
         assertThat(GroupOffset.decide(situation(-1, 70, FIRST, 40))).isEqualTo(new Commit(40, false));
         assertThat(GroupOffset.decide(situation(-1, 40, FIRST, 40))).isEqualTo(leave(Reason.NOT_AT_SOURCE));
     }
 
     @Test
-    void beforeOpeningNothingLiesAboveTheLogOrAnUnfollowedCut() {
+    void beforeOpeningNoOffsetIsAboveTheLogEndOrAnUnappliedTruncation() {
         assertThat(GroupOffset.beforeOpening(in(STOPPING, false, 81, NO_CUT))).isEqualTo(new Commit(80, false));
         assertThat(GroupOffset.beforeOpening(in(STOPPING, false, 70, 40))).isEqualTo(new Commit(40, false));
         assertThat(GroupOffset.beforeOpening(in(STOPPING, false, 70, 5))).isEqualTo(new Commit(10, false));
@@ -130,7 +130,7 @@ final class GroupOffsetTest {
     }
 
     @Test
-    void i5BeforeOpeningNothingLiesBelowTheLog() {
+    void i5BeforeOpeningNoOffsetIsBelowTheLogStart() {
         assertThat(GroupOffset.beforeOpening(in(STOPPING, false, 9, NO_CUT))).isEqualTo(new Commit(10, false));
         assertThat(GroupOffset.beforeOpening(in(STOPPING, false, 10, NO_CUT))).isEqualTo(leave(Reason.WITHIN_LOG));
         assertThat(GroupOffset.beforeOpening(in(STOPPING, false, 10, 5))).isEqualTo(leave(Reason.WITHIN_LOG));
@@ -145,7 +145,7 @@ final class GroupOffsetTest {
     }
 
     @Test
-    void aLogWithoutAReadableRangeIsLeft() {
+    void aLogWithoutAReadableRangeIsSkipped() {
         Situation restarted = new Situation(MIRRORING, 90, 80, at(60), at(50), FIRST, false, NO_CUT);
         assertThat(GroupOffset.decide(restarted)).isEqualTo(leave(Reason.LOG_MOVED));
         Situation stopping = new Situation(STOPPING, 90, 80, at(60), at(95), FIRST, false, NO_CUT);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A log that clients wrote, against forged records and a source that says whatever serves it: nothing is cut or filled. */
+/** Checks that forged state records and a dishonest source cannot truncate or append to a log that clients wrote. */
 final class LocalLogTest {
     private static final DesiredState START = desired(1, 0, Desired.MIRRORING);
     private static final LocalLog LOCAL = log(101, new EpochStart(0, 0));
@@ -42,19 +42,19 @@ final class LocalLogTest {
     }
 
     @Test
-    void aSourceThatClaimsACommonPartMustHaveIt() {
+    void aCommonPrefixClaimedByTheSourceIsVerified() {
         Walk walk = prepared(CLAIMED, 0).result(id -> new Event.EpochAnswered(id, 0, 10));
         assertThat(walk.last().effects()).containsExactly(new Effect.CompareTail(walk.id(), 10));
         requireUntouched(walk.tail(Tail.DIFFERENT), FailureCode.TAIL_DIFFERS);
     }
 
     @Test
-    void noTimeThatASourceOrARecordTellsIsAConsent() {
+    void noTimestampFromTheSourceOrAStateRecordCountsAsConsent() {
         SourcePosition anew = new SourcePosition.Known(0, 0, Memory.BEGINS_ANEW);
         requireUntouched(prepared(anew, 0), FailureCode.CUT_TO_EMPTY);
     }
 
-    /** A partition that is a copy, as somebody may record it of any other. */
+    /** Returns the state record of a mirror partition, which could be forged for any other partition. */
     private static Recorded forged(StateName state) {
         Recorded copy = Walk.mirroring().recorded();
         return new Recorded(
@@ -75,7 +75,7 @@ final class LocalLogTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PREPARING", "EPOCH_FENCING", "ULE_RECOVERY", "MIRRORING", "PAUSING", "PAUSED"})
-    void aRecordedCopyCountsOnlyWhereTheFenceKnowsIt(StateName state) {
+    void aRecordedMirrorStateCountsOnlyIfTheFenceConfirmsIt(StateName state) {
         for (FenceSeen fence : new FenceSeen[] {null, new FenceSeen(1, FencePhase.PREPARING, -1)}) {
             Walk walk = new Walk().lead(21, START, Walk.SETTINGS, forged(state), fence);
             assertThat(walk.state()).isInstanceOf(Preparing.class);

@@ -12,9 +12,7 @@ import io.kmirrord.statemachine.decision.LocalLog;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Keys that are deleted at the source while it is not read do not live on in the copy (hazards.md#missed-tombstones).
- */
+/** Checks that keys deleted on the source while it is not read do not remain in the mirror partition (hazards.md#missed-tombstones). */
 final class LongPauseTest {
     private static final DesiredState START = desired(1, 0, Desired.MIRRORING);
     private static final long HOUR_MS = 3_600_000;
@@ -25,7 +23,7 @@ final class LongPauseTest {
                 Walk.SETTINGS.limits(), Walk.SETTINGS.retry(), false, Settings.OnGap.CONTINUE, onLongPause, true, 0);
     }
 
-    /** A copy of a compacted topic that did not come to the source's end yet. */
+    /** Returns a mirror partition of a compacted topic that has not caught up yet. */
     private static Walk begun(Settings.OnLongPause onLongPause) {
         return new Walk()
                 .lead(20, START, settings(onLongPause), null, null)
@@ -100,7 +98,7 @@ final class LongPauseTest {
     }
 
     @Test
-    void whenTheSourceWasLastReadToItsEndOutlivesTheDaemon() {
+    void theLastCaughtUpTimeSurvivesADaemonRestart() {
         Walk walk = level(Settings.OnLongPause.FAIL);
         long first = contactMs(walk);
         assertThat(walk.recorded().memory().contactMs()).isEqualTo(first).isPositive();
@@ -115,14 +113,14 @@ final class LongPauseTest {
     }
 
     @Test
-    void aClockOfAnotherHostIsNotTakenAtItsWord() {
+    void aTimeFromAnotherHostAllowsForClockSkew() {
         Walk walk = level(Settings.OnLongPause.FAIL);
         Walk later = new Walk().lead(21, START, settings(Settings.OnLongPause.FAIL), walk.recorded(), Walk.COPIED);
         assertThat(contactMs(later)).isLessThanOrEqualTo(contactMs(walk) - 300_000);
     }
 
     @Test
-    void onlyTombstonesThatMayBeGoneCount() {
+    void onlyTombstonesThatMayHaveExpiredCount() {
         Settings settings = settings(Settings.OnLongPause.FAIL);
         assertThat(settings.tombstonesMayBeGone(1, HOUR_MS, HOUR_MS)).isFalse();
         assertThat(settings.tombstonesMayBeGone(1, HOUR_MS, HOUR_MS + 2)).isTrue();
@@ -137,7 +135,7 @@ final class LongPauseTest {
     }
 
     @Test
-    void aCopyThatMissedDeletionsBeginsAnewAndSavesWhatItHadFirst() {
+    void aLogThatMissedTombstonesIsSalvagedAndReplicatedFromScratch() {
         Walk walk = missed(level(Settings.OnLongPause.FULL_COPY));
         assertThat(walk.last().effects().get(0)).as("appends end first").isInstanceOf(Effect.StopFetcher.class);
         walk.position(new SourcePosition.Absent(), 5)
@@ -165,7 +163,7 @@ final class LongPauseTest {
     }
 
     @Test
-    void anOperatorDecidesAboutACopyThatFailedByIt() {
+    void theOperatorDecidesAfterAFailureForMissedTombstones() {
         Walk walk = missed(level(Settings.OnLongPause.FAIL));
         assertThat(((PartitionState.Failed) walk.state()).failure().code()).isEqualTo(FailureCode.LONG_PAUSE);
         walk.request(desired(1, 1, Desired.MIRRORING));
@@ -182,7 +180,7 @@ final class LongPauseTest {
     }
 
     @Test
-    void aCopySlowerThanTombstonesLastIsNotBegunAnewForEver() {
+    void aCatchUpSlowerThanTombstoneRetentionIsNotRestartedEndlessly() {
         Walk walk = missed(begun(Settings.OnLongPause.FULL_COPY));
         assertThat(((PartitionState.Failed) walk.state()).failure().detail())
                 .contains("has not caught up with the source yet", "raise delete.retention.ms on the source");

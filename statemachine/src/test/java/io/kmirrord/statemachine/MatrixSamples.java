@@ -37,13 +37,13 @@ final class MatrixSamples {
         states.add(preparing.result(id -> new Event.Salvaged(id, 80, 20, 200)).state());
         states.add(preparing.result(id -> new Event.CutDone(id, 60)).state());
         states.add(preparing.result(Event.BarrierReached::new).state());
-        // Nothing is here, and the source begins above 0.
+        // The local log is empty, and the source starts above 0.
         states.add(new Walk()
                 .lead(20, start)
                 .result(id -> new Event.PositionRead(id, new SourcePosition.Absent(), "source-cluster", 5, 40, 100))
                 .fenced()
                 .state());
-        // The source begins behind the end of the copy.
+        // The source starts above the local log end offset.
         states.add(Walk.mirroring()
                 .result(id -> new Event.GapFound(id, 80, 100))
                 .result(id -> new Event.PositionRead(id, new SourcePosition.Absent(), "source-cluster", 5, 100, 200))
@@ -129,7 +129,7 @@ final class MatrixSamples {
         return walk.result(id -> new Event.SourceDiverged(id, Divergence.EPOCHS, "epoch 5 ends at 50"));
     }
 
-    /** Events for a state; results carry the identity that it waits for. */
+    /** Events for a state; results carry the id that it expects. */
     static List<Event> events(PartitionState state) {
         List<Event> events = new ArrayList<>();
         int leaderEpoch = state instanceof PartitionState.Led led ? led.core().leaderEpoch() : 0;
@@ -178,7 +178,7 @@ final class MatrixSamples {
                 leaderEpoch, desired, SETTINGS, recorded, recorded == null ? null : Walk.COPIED);
     }
 
-    /** Every kind of result, with an identity. */
+    /** Every kind of result, with an id. */
     static List<Event> results(EffectId id) {
         List<Event> events = new ArrayList<>();
         for (SourcePosition position : List.of(

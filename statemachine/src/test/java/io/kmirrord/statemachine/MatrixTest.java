@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Every state against every event, by trying; the result is a golden file. */
+/** Applies every event to every state, and compares the result with a golden file. */
 final class MatrixTest {
     private static final Path GOLDEN = Path.of("src/test/resources/io/kmirrord/statemachine/matrix.md");
 
@@ -62,7 +62,7 @@ final class MatrixTest {
     }
 
     @Test
-    void everyCellIsAsTheGoldenFileSays() throws IOException {
+    void everyCellMatchesTheGoldenFile() throws IOException {
         String rendered = render();
         if (Boolean.getBoolean("golden.update")) {
             Files.createDirectories(GOLDEN.getParent());
@@ -95,7 +95,7 @@ final class MatrixTest {
     }
 
     @Test
-    void everyMoveThatChangesTheStateIsWrittenFirst() {
+    void everyTransitionThatChangesTheStateIsPersistedFirst() {
         for (PartitionState state : MatrixSamples.states()) {
             for (Event event : MatrixSamples.events(state)) {
                 Step step = Machine.step(state, event, new Now(Walk.START_MS, 0.5));

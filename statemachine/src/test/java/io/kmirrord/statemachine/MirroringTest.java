@@ -32,7 +32,7 @@ final class MirroringTest {
     }
 
     @Test
-    void anEpochOfTheSourceThatReachesOursIsFencedFirst() {
+    void aSourceEpochThatReachesTheLocalEpochIsFencedFirst() {
         Walk walk = Walk.mirroring().result(id -> new Event.SourceEpochSeen(id, 20));
         assertThat(walk.last().effects())
                 .containsSubsequence(new Effect.StopFetcher(walk.id()), new Effect.RaiseEpoch(walk.id(), 30));
@@ -43,7 +43,7 @@ final class MirroringTest {
     }
 
     @Test
-    void anEpochThatComesNearIsRaisedWhileDataFlows() {
+    void theEpochIsRaisedDuringReplicationWhenTheSourceEpochApproachesIt() {
         Walk walk = Walk.mirroring().result(id -> new Event.SourceEpochSeen(id, 17));
         assertThat(walk.state()).isInstanceOf(Mirroring.class);
         assertThat(walk.last().effects()).hasSize(2).startsWith(new Effect.RaiseEpoch(walk.id(), 27));
@@ -53,7 +53,7 @@ final class MirroringTest {
     }
 
     @Test
-    void aSourceThatLostItsDataTouchesNothing() {
+    void dataLossOnTheSourceLeavesTheLogUnchanged() {
         Walk off = Walk.mirroring().result(id -> new Event.SourceDiverged(id, Divergence.SHORTER, "ends at 0"));
         assertThat(failed(off).failure().code()).isEqualTo(FailureCode.SOURCE_LOST_DATA);
         assertThat(failed(off).nextRetryMs()).isEqualTo(-1);
@@ -67,7 +67,7 @@ final class MirroringTest {
     }
 
     @Test
-    void anUncleanElectionOfTheSourceIsFollowedOnlyWhereThatIsSet() {
+    void anUncleanElectionOnTheSourceIsFollowedOnlyIfConfigured() {
         Walk off = Walk.mirroring().result(id -> new Event.SourceDiverged(id, Divergence.EPOCHS, "5 ends at 50"));
         assertThat(failed(off).failure().code()).isEqualTo(FailureCode.SOURCE_DIVERGED);
         Walk on = withUncleanSupport()
@@ -86,7 +86,7 @@ final class MirroringTest {
     }
 
     @Test
-    void aDivergenceThatCannotBeFoundAgainIsWaitedForAndNotRepeatedAtOnce() {
+    void anUnconfirmedDivergenceIsRetriedWithBackoff() {
         LocalLog empty = new LocalLog(2, 2, 2, List.of(), false, false, List.of());
         Walk walk = withUncleanSupport()
                 .result(id -> new Event.SourceDiverged(id, Divergence.SHORTER, "ends at 1"))
@@ -96,15 +96,15 @@ final class MirroringTest {
     }
 
     @Test
-    void anEpochFromBytesAloneIsCorruption() {
+    void anEpochSeenOnlyInABatchIsCorruption() {
         Walk walk = Walk.mirroring().fail(FailureCode.CORRUPT_EPOCH);
         assertThat(failed(walk).nextRetryMs()).isPositive();
         assertThat(walk.last().effects()).noneMatch(Effect.RaiseEpoch.class::isInstance);
     }
 
-    /** Else the copy would go on with transactions that ended in the gap, for ever open here. */
+    /** Otherwise transactions that ended in the gap would stay open permanently on the destination. */
     @Test
-    void nothingIsCopiedBehindAGapBeforeTheLogBeginsAnew() {
+    void nothingIsReplicatedAfterAGapUntilTheLogRestarts() {
         Walk walk = Walk.mirroring();
         walk.result(id -> new Event.GapFound(id, 60, 100));
         assertThat(walk.last().effects())
@@ -120,9 +120,9 @@ final class MirroringTest {
         assertThat(walk.state()).isInstanceOf(Mirroring.class);
     }
 
-    /** MIRRORING is what mirrorctl waits for: it must not be reached before the log has begun anew. */
+    /** mirrorctl waits for MIRRORING, so that state must not be reached before the log has restarted. */
     @Test
-    void anOperatorWhoAllowsAGapIsNotToldThatACopyRunsBeforeItDoes() {
+    void allowingAGapDoesNotReportMirroringBeforeTheLogRestarts() {
         assertThat(afterAGap(Desired.MIRRORING)).isEqualTo(StateName.PREPARING);
         assertThat(afterAGap(Desired.PAUSED)).isEqualTo(StateName.PAUSING);
     }
@@ -142,13 +142,13 @@ final class MirroringTest {
         return walk.request(desired(1, 1, desired)).state().name();
     }
 
-    /** Identity of the move before the last one. */
+    /** Returns the id of the second-to-last transition. */
     private static EffectId before(Walk walk) {
         EffectId id = walk.id();
         return new EffectId(id.generation(), id.leaderEpoch(), id.step() - 1);
     }
 
-    /** Plays what is found once the source is checked again. */
+    /** Supplies the results of the next check of the source. */
     private static void behindGap(Walk walk, long logStart, long leo, long sourceLogStart) {
         behindGap(walk, logStart, leo, sourceLogStart, sourceLogStart + 10);
     }
@@ -168,12 +168,12 @@ final class MirroringTest {
     void gapsAreRecordedEachOnce() {
         Walk walk = Walk.mirroring().result(id -> new Event.GapFound(id, 60, 100));
         behindGap(walk, 0, 60, 100);
-        // A leader that dies between record and restart: the next one finds the same.
+        // A leader dies between the record and the restart; the next leader finds the same gap.
         walk.lead(21, START);
         behindGap(walk, 0, 60, 100);
         assertThat(gaps(walk)).isEqualTo(new Gaps(1, 40, 60, 100));
         assertThat(walk.last().effects()).noneMatch(Effect.ReportGap.class::isInstance);
-        // One that dies between the halves of the restart, while the source goes on to delete.
+        // A leader dies between the two halves of the restart, while the source continues to delete records.
         walk.lead(22, START);
         behindGap(walk, 0, 0, 120);
         assertThat(gaps(walk)).as("grown").isEqualTo(new Gaps(1, 60, 60, 120));
@@ -185,7 +185,7 @@ final class MirroringTest {
     }
 
     @Test
-    void aCopyThatTheSourceHasNothingOfAnyMoreIsSavedBeforeItBeginsAnew() {
+    void aLogThatTheSourceHasFullyDeletedIsSalvagedBeforeItRestarts() {
         Walk walk = Walk.mirroring(Walk.withShrinkDelay()).result(id -> new Event.GapFound(id, 60, 100));
         behindGap(walk, 0, 60, 100);
         assertThat(walk.last().effects()).endsWith(walk.measuring(0));
@@ -196,9 +196,9 @@ final class MirroringTest {
         assertThat(walk.last().effects()).endsWith(new Effect.RestartAt(walk.id(), 100, 60));
     }
 
-    /** The source was emptied by mistake and grew again meanwhile: what is held back is saved all the same. */
+    /** The source was emptied by mistake and has grown again: the held records are still salvaged. */
     @Test
-    void aCopyThatIsHeldBackIsSavedBeforeItBeginsAnew() {
+    void aLogWithAHeldLogStartIsSalvagedBeforeItRestarts() {
         Walk walk = Walk.mirroring(Walk.withShrinkDelay())
                 .result(id -> new Event.LogStartHeld(id, 7_000, 50))
                 .result(id -> new Event.GapFound(id, 60, 100));
@@ -241,7 +241,7 @@ final class MirroringTest {
     }
 
     @Test
-    void aFailureKeepsWhereItCameFromAcrossLeaders() {
+    void aFailureKeepsItsPreviousStateAcrossLeaders() {
         Walk walk = Walk.mirroring().fail(FailureCode.SOURCE_UNREACHABLE);
         Walk next = new Walk().lead(21, START, Walk.SETTINGS, walk.recorded(), Walk.COPIED);
         assertThat(failed(next).nextRetryMs()).isEqualTo(failed(walk).nextRetryMs());
@@ -259,14 +259,14 @@ final class MirroringTest {
                 "TIERED_STORAGE",
                 "BRIDGE_REFUSED"
             })
-    void whatPassesByItselfNeedsNoOperator(FailureCode code) {
+    void aTransientFailureNeedsNoOperator(FailureCode code) {
         Walk walk = Walk.mirroring().fail(code);
         assertThat(failed(walk).nextRetryMs()).isPositive();
         assertThat(walk.result(Event.RetryDue::new).state()).isInstanceOf(Mirroring.class);
     }
 
     @Test
-    void aRetryIsNotHeldUpByTheClockOfWhoLedBefore() {
+    void aRetryIsNotDelayedByThePreviousLeadersClock() {
         for (Walk walk : List.of(Walk.mirroring(), Walk.stopping())) {
             walk.nowMs += 3_600_000;
             walk.fail(FailureCode.BRIDGE_UNAVAILABLE);
@@ -277,7 +277,7 @@ final class MirroringTest {
     }
 
     @Test
-    void aDesiredStateThatCameWhileNobodyLedRecovers() {
+    void aDesiredStateWrittenWhileLeaderlessRecoversThePartition() {
         Walk walk = Walk.mirroring().fail(FailureCode.SOURCE_TOPIC_DELETED);
         Walk same = new Walk().lead(21, START, Walk.SETTINGS, walk.recorded(), Walk.COPIED);
         assertThat(failed(same).nextRetryMs()).isEqualTo(-1);

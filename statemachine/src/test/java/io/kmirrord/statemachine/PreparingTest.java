@@ -28,7 +28,7 @@ final class PreparingTest {
     }
 
     @Test
-    void anEmptyTopicIsMirroredWithoutACut() {
+    void anEmptyTopicIsMirroredWithoutTruncation() {
         Walk walk = Walk.mirroring();
         assertThat(walk.state()).isInstanceOf(Mirroring.class);
         assertThat(walk.steps().stream().flatMap(step -> step.effects().stream()))
@@ -36,7 +36,7 @@ final class PreparingTest {
     }
 
     @Test
-    void unreadableIsNeverAbsent() {
+    void anUnreadableSourcePositionIsNeverTreatedAsAbsent() {
         Walk walk = new Walk().lead(20, START).position(new SourcePosition.Unreadable("not authorized"), 5);
         assertThat(failure(walk)).isEqualTo(FailureCode.POSITION_UNREADABLE);
         assertThat(((Failed) walk.state()).nextRetryMs()).isPositive();
@@ -70,7 +70,7 @@ final class PreparingTest {
     }
 
     @Test
-    void failbackCutsOnlyTheTailAfterSavingIt() {
+    void failbackTruncatesOnlyTheTailAfterSalvagingIt() {
         Walk walk = new Walk()
                 .lead(3, START)
                 .position(new SourcePosition.Known(2, 6, 0), E)
@@ -102,10 +102,10 @@ final class PreparingTest {
         assertThat(walk.last().effects()).containsExactly(new Effect.RaiseEpoch(walk.id(), E + 10));
     }
 
-    /** Partitions that were not there when the operator chose are copied whole. */
+    /** Partitions that did not exist when the operator chose the start offsets are replicated in full. */
     @ParameterizedTest
     @CsvSource({"3, 50, 50", "3, 5, 10", "3, 900, 80", "4, 50, 10"})
-    void aCopyBeginsWhereTheOperatorLetItAsFarAsTheSourceHasThat(int partition, long chosen, long begins) {
+    void replicationStartsAtTheChosenOffsetIfTheSourceHasIt(int partition, long chosen, long begins) {
         DesiredState later =
                 new DesiredState(1, 0, Desired.MIRRORING, false, false, Map.of(), Map.of(partition, chosen));
         Walk walk = new Walk()
@@ -117,7 +117,7 @@ final class PreparingTest {
     }
 
     @Test
-    void aFailbackKnowsWhereTheCopyOverThereBegan() {
+    void aFailbackKnowsTheStartOffsetOfTheSourcesMirror() {
         Walk walk = new Walk().lead(3, START).position(new SourcePosition.Known(2, 6, 0, 4, -1, 0, OffsetGaps.NONE), E);
         assertThat(walk.led().core().memory().chosenStart()).isEqualTo(4);
         assertThat(walk.led().core().reborn(Position.NOTHING).memory().chosenStart())
@@ -126,7 +126,7 @@ final class PreparingTest {
     }
 
     @Test
-    void whatWasWrittenAfterTheQuestionIsNotCut() {
+    void recordsWrittenAfterTheConfirmationPromptAreNotTruncated() {
         DesiredState agreed = new DesiredState(1, 0, Desired.MIRRORING, true, true, Map.of(3, 7L), Map.of());
         Walk walk = new Walk()
                 .lead(3, agreed)
@@ -148,7 +148,7 @@ final class PreparingTest {
     }
 
     @Test
-    void aSuccessorRepeatsACutThatIsNotKnownToHaveReachedEveryReplica() {
+    void aSuccessorRepeatsATruncationNotConfirmedByEveryReplica() {
         Walk first = new Walk()
                 .lead(3, START)
                 .position(new SourcePosition.Known(2, 6, 0), 2)
@@ -170,7 +170,7 @@ final class PreparingTest {
     }
 
     @Test
-    void aDrillCutsAtItsOwnLastStopAgainstTheSameSource() {
+    void aDrillTruncatesToItsOwnLastStopAgainstTheSameSource() {
         Walk walk = Walk.stopped().request(desired(2, 0, Desired.MIRRORING));
         walk.position(new SourcePosition.Absent(), 5)
                 .fenced()
@@ -181,7 +181,7 @@ final class PreparingTest {
     }
 
     @Test
-    void aDrillAgainstAnotherClusterIsNoDrill() {
+    void aStopAgainstAnotherClusterIsNotTreatedAsADrill() {
         Walk walk = Walk.stopped().request(desired(2, 0, Desired.MIRRORING));
         walk.result(id -> new Event.PositionRead(id, new SourcePosition.Absent(), "other-cluster", 5, 0, 100))
                 .fenced()
@@ -190,7 +190,7 @@ final class PreparingTest {
     }
 
     @Test
-    void aFenceThatSaysStoppedIsStrongerThanAStateTopicThatForgotIt() {
+    void aStoppedFenceOverridesAStateTopicThatLostTheStop() {
         FenceSeen open = new FenceSeen(1, FencePhase.STOPPED, E);
         Walk nothing = new Walk().lead(E + 1, START, Walk.SETTINGS, null, open);
         assertThat(failure(nothing)).isEqualTo(FailureCode.STATE_ROLLED_BACK);
@@ -202,7 +202,7 @@ final class PreparingTest {
     }
 
     @Test
-    void anotherLastBatchIsRefused() {
+    void aDifferentLastBatchIsRejected() {
         Walk walk = new Walk()
                 .lead(20, START)
                 .position(new SourcePosition.Known(5, 60, 0), 5)
@@ -224,7 +224,7 @@ final class PreparingTest {
     }
 
     @Test
-    void anotherLastBatchIsCopiedAnewWhereTheLogMayBeOverwritten() {
+    void aDifferentLastBatchRestartsFromScratchIfOverwriteIsAllowed() {
         Walk walk = describedThatMayBeOverwritten()
                 .result(id -> new Event.EpochAnswered(id, 5, 90))
                 .tail(Tail.DIFFERENT);
@@ -234,7 +234,7 @@ final class PreparingTest {
     }
 
     @Test
-    void aCutInsideABatchIsTheSame() {
+    void aTruncationInsideABatchIsHandledLikeADifferentLastBatch() {
         Walk walk = describedThatMayBeOverwritten()
                 .result(id -> new Event.EpochAnswered(id, 5, 40))
                 .tail(Tail.EQUAL)
@@ -252,7 +252,7 @@ final class PreparingTest {
     }
 
     @Test
-    void anEmptyLogBeginsWhereTheSourceBegins() {
+    void anEmptyLogStartsAtTheSourcesLogStartOffset() {
         Walk walk = new Walk()
                 .lead(20, START)
                 .result(id ->
@@ -260,8 +260,8 @@ final class PreparingTest {
                 .fenced()
                 .described(Walk.EMPTY);
         assertThat(walk.last().effects()).endsWith(new Effect.RestartAt(walk.id(), 1_000, 0));
-        // A daemon that dies here: the next one finds the log as it was to begin, and in the end one whose first batch
-        // begins earlier.
+        // If the daemon dies now, the next one finds an empty log at the planned start offset, and later a log whose
+        // first batch starts earlier.
         LocalLog emptied = new LocalLog(1_000, 1_000, 1_000, List.of(), false, false, List.of());
         Walk next = new Walk()
                 .lead(21, START, Walk.SETTINGS, walk.recorded(), Walk.COPIED)
@@ -274,7 +274,7 @@ final class PreparingTest {
     }
 
     @Test
-    void aLogThatWasToBeginAnewAndDidNotKeepsItsBeginning() {
+    void aLogWhosePlannedRestartDidNotHappenKeepsItsStartOffset() {
         Memory planned = Memory.beginning(null).withPlannedCut(new PlannedCut(1_000, true, -1, 0));
         assertThat(planned.withPlannedCut(new PlannedCut(900, false, -1, 0)).copyStart(5))
                 .isEqualTo(5);
@@ -282,7 +282,7 @@ final class PreparingTest {
     }
 
     @Test
-    void aLogThatRetentionEmptiedBeginsWhereTheSourceBegins() {
+    void aLogThatRetentionEmptiedStartsAtTheSourcesLogStartOffset() {
         LocalLog expired = new LocalLog(75, 75, 75, List.of(new EpochStart(E, 75)), false, true, List.of());
         Walk walk = Walk.stopped()
                 .request(desired(2, 0, Desired.MIRRORING))
@@ -297,7 +297,7 @@ final class PreparingTest {
     }
 
     @Test
-    void anEpochThatIsLeftOfAnEmptyLogGoesToo() {
+    void aLeftoverEpochOfAnEmptyLogIsRemoved() {
         LocalLog expired = new LocalLog(75, 75, 75, List.of(new EpochStart(E, 75)), false, true, List.of());
         Walk walk = new Walk()
                 .lead(E, START)
@@ -310,7 +310,7 @@ final class PreparingTest {
     }
 
     @Test
-    void aReplicaMayHoldMoreThanALeaderWithNothingToCut() {
+    void aReplicaMayHaveMoreRecordsThanALeaderWithNothingToTruncate() {
         LocalLog open = new LocalLog(0, 0, 0, List.of(), false, true, List.of());
         Walk walk = new Walk()
                 .lead(20, START)
@@ -326,7 +326,7 @@ final class PreparingTest {
     }
 
     @Test
-    void aMarkerThatArrivesBeforeTheCutIsNotCutUnsaved() {
+    void aMarkerAppendedBeforeTheTruncationIsSalvagedFirst() {
         Walk walk = new Walk()
                 .lead(20, START)
                 .position(new SourcePosition.Known(5, 60, 0), 5)
@@ -342,7 +342,7 @@ final class PreparingTest {
     }
 
     @Test
-    void anotherLeadershipBeginsAgainAtTheFirstJob() {
+    void aNewLeadershipRestartsAtTheFirstJob() {
         LocalLog local = log(80, new EpochStart(5, 0));
         Walk walk = new Walk()
                 .lead(20, START)
@@ -369,7 +369,7 @@ final class PreparingTest {
 
     @ParameterizedTest
     @CsvSource({"broker 2 has compacted it, 6, true", "broker 2 has compacted it, -1, true", "'', 6, false"})
-    void aTruncationThatAnyReplicasCompactionPreventsNeedsAFullCopy(String compaction, long cleaned, boolean fullCopy) {
+    void aTruncationPreventedByAnyReplicasCompactionNeedsReplicationFromScratch(String compaction, long cleaned, boolean fullCopy) {
         List<EpochStart> epochs = List.of(new EpochStart(0, 0), new EpochStart(2, 3));
         Walk walk = new Walk()
                 .lead(3, START)

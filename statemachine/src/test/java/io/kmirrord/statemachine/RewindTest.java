@@ -129,7 +129,7 @@ final class RewindTest {
     }
 
     @Test
-    void compactionOnOtherReplicasDoesNotForceAFullCopy() {
+    void compactionOnOtherReplicasDoesNotForceReplicationFromScratch() {
         LocalLog compacted = new LocalLog(
                 0, 80, 80, LOG.epochs(), true, true, List.of(new ReplicaLog(1, 10), new ReplicaLog(2, Long.MAX_VALUE)));
         assertThat(lastEffect(salvaged(describing().described(compacted)))).isInstanceOf(Effect.Truncate.class);

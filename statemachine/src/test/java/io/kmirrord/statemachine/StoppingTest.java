@@ -23,7 +23,7 @@ final class StoppingTest {
     }
 
     @Test
-    void stopIsAcceptedInEveryStateButStopped() {
+    void stopIsAcceptedInEveryStateExceptStopped() {
         for (PartitionState state : MatrixSamples.states()) {
             if (!(state instanceof PartitionState.Led led)
                     || state instanceof Stopping
@@ -129,7 +129,7 @@ final class StoppingTest {
     }
 
     @Test
-    void aStopBeforeTheCutLeavesLocalTransactionsToTheirCoordinators() {
+    void aStopBeforeTheTruncationLeavesLocalTransactionsToTheirCoordinators() {
         Walk walk = new Walk().lead(E + 1, desired(1, 0, Desired.MIRRORING)).request(desired(1, 1, Desired.STOPPED));
         assertThat(walk.last().effects()).contains(new Effect.PutFence(walk.id(), FencePhase.PREPARING, true));
         walk.result(id -> new Event.FencePut(id, E)).result(id -> new Event.HighWatermarkReached(id, 40, 7));
@@ -191,7 +191,7 @@ final class StoppingTest {
     }
 
     @Test
-    void aFailedStopIsRepeatedUntilItSucceedsAndSoon() {
+    void aFailedStopIsRetriedQuicklyUntilItSucceeds() {
         Walk walk = Walk.stopping();
         for (int attempt = 1; attempt <= 30; attempt++) {
             walk.fail(FailureCode.NOT_ENOUGH_REPLICAS);
@@ -221,7 +221,7 @@ final class StoppingTest {
     }
 
     @Test
-    void aFormerLeaderDoesNotBeginTheNextGeneration() {
+    void aFormerLeaderDoesNotStartTheNextGeneration() {
         FenceSeen fence = new FenceSeen(1, FencePhase.STOPPED, E);
         Recorded stopped = Walk.stopped().recorded();
         Walk former = new Walk().lead(20, desired(2, 0, Desired.MIRRORING), Walk.SETTINGS, stopped, fence);
@@ -250,7 +250,7 @@ final class StoppingTest {
     }
 
     @Test
-    void nothingStartsByItselfWhenLeadershipOfAStoppedPartitionMoves() {
+    void aLeaderChangeDoesNotRestartAStoppedPartition() {
         Recorded stopped = Walk.stopped().recorded();
         for (int leaderEpoch = E + 1; leaderEpoch < E + 100; leaderEpoch++) {
             Walk walk = new Walk()

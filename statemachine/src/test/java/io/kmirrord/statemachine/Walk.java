@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Walks the machine by events, as a shard would; states in tests are made in no other way. */
+/** Drives the state machine with events, as a shard would; tests create states in no other way. */
 final class Walk {
     static final PartitionId PARTITION = new PartitionId("west", new UUID(1, 2), 3);
     static final long START_MS = 1_000_000;
@@ -41,7 +41,7 @@ final class Walk {
             true,
             List.of(new ReplicaLog(1, -1), new ReplicaLog(2, -1)));
 
-    /** Fence of a copy in its first generation. */
+    /** Fence of a mirror partition in its first generation. */
     static final FenceSeen COPIED = new FenceSeen(1, FencePhase.MIRRORING, -1);
 
     private PartitionState state = new PartitionState.Unknown(PARTITION);
@@ -96,7 +96,7 @@ final class Walk {
         return steps.get(steps.size() - 1);
     }
 
-    /** Takes one event that must not be rejected. */
+    /** Applies one event that must not be rejected. */
     Walk on(Event event) {
         Step step = Machine.step(state, event, new Now(nowMs, 0.5));
         assertThat(step.outcome()).as("%s", step).isNotEqualTo(Step.Outcome.REJECT);
@@ -106,7 +106,7 @@ final class Walk {
         return this;
     }
 
-    /** Takes the result of what the last move requested. */
+    /** Applies the result of the effect that the last transition requested. */
     Walk result(Function<EffectId, Event> event) {
         return on(event.apply(id()));
     }
@@ -172,7 +172,7 @@ final class Walk {
                 .tail(Tail.ABSENT);
     }
 
-    /** A mirror that was asked to stop, at step 1. */
+    /** A mirror whose stop was requested, at step 1. */
     static Walk stopping() {
         return mirroring().request(desired(1, 1, Desired.STOPPED));
     }
@@ -190,7 +190,7 @@ final class Walk {
                 .result(Event.PartitionOpened::new);
     }
 
-    /** About to open after a start that was stopped before it began. */
+    /** About to open after a start that was stopped before it replicated. */
     static Walk stoppedAgain() {
         return stopped().request(desired(2, 1, Desired.STOPPED)).stopAt(70);
     }

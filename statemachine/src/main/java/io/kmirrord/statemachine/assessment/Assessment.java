@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The verdict on a mirror, from which every command, metric and alert takes its answer. Immutable.
+ * The verdict on a mirror, which every command, metric and alert uses. Immutable.
  *
  * @param lag offsets that remain to be replicated, in all topics that are not stopped
  * @param loss offsets that a failover of these topics, and of those in a drill, would leave behind: the lag and the gaps

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that happened, with all findings that describe it. Immutable.
+ * One underlying problem, with all findings that describe it. Immutable.
  *
  * @param topic null if the cause affects the whole mirror, items other than topics, or topics that no report names
  * @param count 1 for a topic, otherwise the number of affected items

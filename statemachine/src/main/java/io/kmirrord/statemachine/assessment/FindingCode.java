@@ -145,12 +145,12 @@ public enum FindingCode {
         return severity;
     }
 
-    /** Returns what happened, as a clause. */
+    /** Returns a description of the condition, as a clause. */
     public String meaning() {
         return meaning;
     }
 
-    /** Returns what the operator of a mirror should do, as a clause. */
+    /** Returns the remedy for the operator of a mirror, as a clause. */
     public String remedy(String mirror) {
         return remedy(CommandTarget.of(mirror));
     }

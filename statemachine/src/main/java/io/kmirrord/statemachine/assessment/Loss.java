@@ -72,7 +72,7 @@ public final class Loss {
         }
         Recorded recorded = partition.recorded();
         Position stop = recorded == null ? null : recorded.position();
-        // Above the LMO lie the mark and client writes, which are not the source's.
+        // The mark and client writes are above the LMO, and are not the source's.
         long end = stop == null ? partition.local().end() : stop.lmo();
         if (end < 0) {
             return lag(partition.source(), end);

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Derives a mirror's reports from what the working daemons say about their own nodes. Pure.
+ * Derives a mirror's reports from the reports of the working daemons about their own nodes. Pure.
  *
  * @param bridges by node
  */

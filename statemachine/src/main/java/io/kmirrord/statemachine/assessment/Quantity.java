@@ -19,7 +19,7 @@ public sealed interface Quantity {
     /** A lower bound. {@code reason} is a clause that says why the value may be higher. */
     record AtLeast(long value, long asOfMs, String reason) implements Quantity {}
 
-    /** No evidence. {@code reason} is a clause that says what is missing. */
+    /** No evidence. {@code reason} is a clause that names the missing evidence. */
     record Unknown(String reason) implements Quantity {}
 
     default Certainty certainty() {

@@ -83,7 +83,7 @@ public record ReadinessItem(
         return of(topics.isEmpty() && others.isEmpty() ? Risk.NONE : risk, topics, others);
     }
 
-    /** Returns this with a remedy. Of many steps, a later check shows the remaining ones. */
+    /** Returns this with a remedy. If there are many steps, a later check shows the remaining ones. */
     public ReadinessItem resolvedBy(List<Step> first, Map<String, String> changes) {
         return new ReadinessItem(
                 risk, topics, others, first.stream().limit(MOST_STEPS).toList(), changes);

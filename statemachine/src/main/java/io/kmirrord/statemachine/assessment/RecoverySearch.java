@@ -31,12 +31,12 @@ public final class RecoverySearch {
     /** Reason of the finding: the point is the newest that the journal allows, but the source has not been recorded since. */
     public static final String NOT_RECORDED = "NOT_RECORDED";
 
-    /** For the time between two searches. */
+    /** The allowance for the time between two searches. */
     private static final long ALLOWANCE_MS = 30_000;
 
     private RecoverySearch() {}
 
-    /** Returns the reports without those of the search and of operations, which are no items that a sync skipped. */
+    /** Returns the reports without those of the search and of operations, which are not items that a sync skipped. */
     public static Map<String, RecordValue.SyncReport> syncsOnly(Map<String, RecordValue.SyncReport> reports) {
         Map<String, RecordValue.SyncReport> syncs = new TreeMap<>(reports);
         syncs.remove(RecoveryPoint.SUBJECT);
@@ -47,7 +47,7 @@ public final class RecoverySearch {
     /**
      * Returns the entries of the report on a search.
      *
-     * @param warning which limit the keeping of an old point approaches
+     * @param warning the limit that is nearly reached by keeping an old point
      */
     public static List<Skipped> report(String mirror, RecoverySets sets, Optional<String> warning) {
         List<Skipped> report = new ArrayList<>();
@@ -60,7 +60,7 @@ public final class RecoverySearch {
         return report;
     }
 
-    /** Returns what the last search reported for a finding's reason. */
+    /** Returns the text that the last search reported for a finding's reason. */
     public static Optional<String> text(Evidence evidence, String reason) {
         String reported = reason.equals(FAILED) ? ConsistentFailover.NO_RECOVERY_POINT : reason;
         return Optional.ofNullable(evidence.reports().get(RecoveryPoint.SUBJECT))

@@ -194,12 +194,12 @@ public enum Risk {
         return status;
     }
 
-    /** Returns what would happen, or why that is unknown, as a clause. */
+    /** Returns the consequence, or the reason why it is unknown, as a clause. */
     public String text() {
         return text;
     }
 
-    /** Returns what the operator of a mirror should do, as a clause. */
+    /** Returns the remedy for the operator of a mirror, as a clause. */
     public String remedy(String mirror) {
         return remedy.replace("MIRROR", mirror);
     }

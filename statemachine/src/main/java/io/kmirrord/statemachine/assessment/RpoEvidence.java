@@ -112,7 +112,7 @@ public final class RpoEvidence {
         };
     }
 
-    /** Returns what some nodes report about the limits that this cluster enforces, by the name of the other cluster's mirror. */
+    /** Returns the reports of some nodes about the limits that this cluster enforces, by the name of the other cluster's mirror. */
     public static Map<String, List<Finding>> onSource(StateView view, IntPredicate nodes) {
         Map<String, List<Finding>> findings = new TreeMap<>();
         alarms(view, true, nodes).forEach((mirror, topics) -> {

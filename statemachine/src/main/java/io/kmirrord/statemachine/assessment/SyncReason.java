@@ -251,7 +251,7 @@ public enum SyncReason {
         return Optional.ofNullable(rule);
     }
 
-    /** Returns what happened, as a clause. */
+    /** Returns a description of the condition, as a clause. */
     public String meaning() {
         return meaning;
     }

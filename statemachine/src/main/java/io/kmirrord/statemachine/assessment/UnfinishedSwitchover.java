@@ -109,7 +109,7 @@ public record UnfinishedSwitchover(HeldTopics held, String command) {
         return held.committed() ? COMMITTED : PENDING;
     }
 
-    /** Returns what the operator should do, as a clause. */
+    /** Returns the remedy, as a clause. */
     public String remedy() {
         String run = command.isEmpty()
                 ? "run `mirrorctl --cluster NAME switchover " + held.mirror()

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * subjects      topics,quotas
- * topics        a line each: [name, kind, source or null, destination or null, note, intended]
+ * topics        one per line: [name, kind, source or null, destination or null, note, intended]
  * more.topics   how many are not listed
- * unread        a line each: [subject, side, text, remedy]
+ * unread        one per line: [subject, side, text, remedy]
  * more.unread   how many are not listed
  * </pre>
  *
@@ -38,7 +38,7 @@ public final class DiffCodec {
     public static final int LIMIT = 500_000;
 
     private static final int UNREAD_LIMIT = 50_000;
-    /** Of a text: lists of replicas, for one, can be as long as a record. */
+    /** The maximum length of a text: a replica list, for example, can be as long as a record. */
     private static final int TEXT_LIMIT = 1_000;
 
     private static final String SUBJECTS = "subjects";
@@ -57,20 +57,20 @@ public final class DiffCodec {
             Stream<String> lines = answer.differences().stream()
                     .filter(one -> one.subject() == subject)
                     .map(this::line);
-            // An even share, so that none crowds out those after it.
+            // Each subject gets an equal share, so that none crowds out the later ones.
             left -= put(details, subject.toString(), lines, answer.more().getOrDefault(subject, 0), left / open--);
         }
         return details;
     }
 
-    /** Returns how many bytes it took. */
+    /** Returns the number of bytes used. */
     private static int put(Map<String, String> details, String key, Stream<String> lines, int before, int limit) {
         StringBuilder reported = new StringBuilder();
         int size = 0;
         int more = before;
         for (String line : lines.toList()) {
             int with = size + sizeInJson(line);
-            // Nothing after the first that does not fit: what comes first is what needs attention.
+            // Stop at the first line that does not fit: the lines that need attention come first.
             if (more > before || with > limit) {
                 more++;
             } else {
@@ -85,7 +85,7 @@ public final class DiffCodec {
         return size;
     }
 
-    /** Bytes of a line and its end within a text of JSON: quotes and backslashes are escaped once more there. */
+    /** Returns the size in bytes of a line and its terminator inside a JSON string, where quotes and backslashes are escaped again. */
     private static int sizeInJson(String line) {
         int size = 2;
         for (int i = 0; i < line.length(); i++) {

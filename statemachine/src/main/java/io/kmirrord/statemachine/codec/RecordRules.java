@@ -18,29 +18,28 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses records that no release of kmirrord writes: anybody with WRITE on the state topic can put them there, and readers
- * must not fail by them. A component of a name means the same in every record, so that one table holds for all. Immutable.
+ * Rejects records that no release of kmirrord writes: any principal with WRITE on the state topic can produce them, and they must not make
+ * readers fail. A component name has the same meaning in every record, so one table covers all. Immutable.
  *
- * <p>Numbers that only grow are bounded by the time at which their record was written: whatever somebody wrote, the next record
- * can have a higher one.
+ * <p>Numbers that only increase are bounded by the time at which their record was written, so the next record can always have a higher one.
  *
- * @param writtenMs wall clock of the broker that took the record
+ * @param writtenMs wall clock of the broker that appended the record
  */
 record RecordRules(long writtenMs) {
-    /** For records that lie in no topic. */
+    /** The rules for records that are not in a topic. */
     static final RecordRules AT_ANY_TIME = new RecordRules(1L << 60);
 
-    /** More than clocks of hosts differ by: generations begin at the wall clock of who starts. */
+    /** Exceeds any clock skew between hosts: generations start at the wall clock of the starting host. */
     private static final long CLOCKS_MS = 86_400_000;
-    /** More than one for each 10 s since 1970 are no revisions of an operator. */
+    /** An operator cannot have made more than one revision per 10 s since 1970. */
     private static final long MS_PER_REVISION = 10_000;
 
-    /** Far above what is real, and low enough that sums of a few do not overflow. */
+    /** Far above any real value, and low enough that sums of a few do not overflow. */
     private static final long MOST_LONG = 1L << 61;
 
     private static final int MOST_INT = 2_000_000_000;
     private static final int MOST_PARTITIONS = 1_000_000;
-    /** Each one is a time series of the daemon. */
+    /** Each reason is a time series of the daemon. */
     private static final int MOST_REASONS = 100;
 
     private static final Pattern ID = Pattern.compile("[a-zA-Z0-9._-]{1,200}");
@@ -57,7 +56,7 @@ record RecordRules(long writtenMs) {
     private static final Rule GENERATION = number(1, MOST_LONG);
     private static final Rule COUNT = number(0, MOST_LONG);
     private static final Rule PARTITION = number(0, MOST_PARTITIONS);
-    /** Some are a source's, whatever it says: a state that notes them must be readable. */
+    /** Some epochs come from a source, which can report any value; a state that records them must be readable. */
     private static final Rule EPOCH = number(-1, Integer.MAX_VALUE);
 
     private static final Map<String, Rule> RULES = Map.ofEntries(
@@ -159,7 +158,7 @@ record RecordRules(long writtenMs) {
         return NULLABLE.contains(component.getDeclaringRecord().getSimpleName() + "." + component.getName());
     }
 
-    /** @throws IllegalArgumentException naming the first component that is not acceptable, and what is */
+    /** @throws IllegalArgumentException naming the first invalid component and the accepted values */
     void check(Record record) {
         for (Part part : PARTS.get(record.getClass())) {
             Object value = part.of(record);
@@ -171,7 +170,7 @@ record RecordRules(long writtenMs) {
         }
     }
 
-    /** Checks what decides between the values of one key. */
+    /** Checks the number that orders the values of one key. */
     void checkOrder(long order) {
         if (order > writtenMs + CLOCKS_MS) {
             throw new IllegalArgumentException(tooHigh("its place among the values of its key", order));

@@ -17,13 +17,13 @@ import java.util.regex.Pattern;
  * their size must never prevent a failover or hide a result. All other records are state, and lose nothing. Pure.
  */
 public final class RecordSize {
-    /** Of key and value together. Below what brokers and producers accept by default. */
+    /** The maximum size of key and value together. Below the default limits of brokers and producers. */
     public static final int MAX_BYTES = 900_000;
 
     /** Key among the details of a shortened outcome: how many details were left out. */
     public static final String OMITTED = "details omitted";
 
-    /** Of the topics or details of a shortened record. The rest is for the key, the message and the other components. */
+    /** The maximum size of the topics or details of a shortened record. The rest is for the key, the message and the other components. */
     private static final int LIST_BYTES = 700_000;
 
     private static final int MESSAGE_CHARS = 20_000;
@@ -55,7 +55,7 @@ public final class RecordSize {
         return record;
     }
 
-    /** Returns a stored record with what {@link #fitted} abbreviated: the topic's name in the ids of its salvages. */
+    /** Returns a stored record with the topic's name restored in the ids of its salvages, which {@link #fitted} abbreviated. */
     static StateRecord restored(StateRecord record) {
         return record.value() instanceof RecordValue.GroupSync sync
                 ? withCuts(

@@ -48,7 +48,7 @@ public final class StateCodec {
 
     private static final String TYPE = "type";
     private static final String VERSION_FIELD = "v";
-    /** Of an outcome: the only texts of several lines. */
+    /** The details of an outcome, which are the only multi-line texts. */
     private static final String DETAILS = "details";
 
     private static final byte DELETE = 0x7f;
@@ -107,7 +107,7 @@ public final class StateCodec {
         }
     }
 
-    /** Returns the bytes of a key: the same for equal keys, always. */
+    /** Returns the bytes of a key: always the same for equal keys. */
     public byte[] encode(RecordKey key) {
         return bytes(key);
     }
@@ -136,18 +136,18 @@ public final class StateCodec {
     }
 
     /**
-     * Reads a record. Never throws for what it is given. Texts come out printable, see {@link Printable}; only the details of an
-     * outcome keep their lines.
+     * Reads a record. Never throws, whatever the input. Texts are made printable, see {@link Printable}; only the details of an outcome
+     * keep their lines.
      *
      * @param key null where a record has none, which is malformed
      * @param value null for a tombstone
-     * @param writtenMs wall clock of the broker that took it
+     * @param writtenMs wall clock of the broker that appended it
      */
     public Decoded decode(byte @Nullable [] key, byte @Nullable [] value, long writtenMs) {
         return decode(key, value, new RecordRules(writtenMs));
     }
 
-    /** As {@link #decode(byte[], byte[], long)}, for a record that lies in no topic. */
+    /** As {@link #decode(byte[], byte[], long)}, for a record that is not in a topic. */
     public Decoded decode(byte @Nullable [] key, byte @Nullable [] value) {
         return decode(key, value, RecordRules.AT_ANY_TIME);
     }
@@ -156,7 +156,7 @@ public final class StateCodec {
         try {
             RecordKey decodedKey = read(key, KEYS);
             if (!Arrays.equals(encode(decodedKey), key)) {
-                // Compaction would keep it beside the record of the same key, for ever.
+                // Compaction would keep it permanently alongside the record of the same key.
                 return unreadable(
                         Decoded.Cause.MALFORMED,
                         "a key that is not in kmirrord's canonical form; accepted: "
@@ -181,7 +181,7 @@ public final class StateCodec {
     /**
      * Returns the record.
      *
-     * @throws IllegalArgumentException naming what no reader would accept
+     * @throws IllegalArgumentException naming the value that readers would reject
      */
     public static StateRecord checked(StateRecord record) {
         return checked(record, RecordRules.AT_ANY_TIME);
@@ -232,7 +232,7 @@ public final class StateCodec {
                 || (type.equals("VerifyRequest") && !value.has("bytesPerSecond") && !value.has("atMs"));
     }
 
-    /** Returns whether a JSON text may hold characters that are not printable: as they are, or as escapes. */
+    /** Returns whether a JSON text may hold characters that are not printable: literally, or as escapes. */
     private static boolean mayHoldOthers(byte[] json) {
         for (byte b : json) {
             if (b == '\\' || b < ' ' || b == DELETE) {

@@ -18,7 +18,7 @@ package io.kmirrord.statemachine.decision;
  */
 public record BatchSearch(
         long low, long high, long probe, long offset, long stride, int skips, long commonEnd, boolean differs) {
-    /** Compaction can leave long ranges without a comparable batch. A probe gives them up, which can only lower the result. */
+    /** Compaction can leave long ranges without a comparable batch. A probe abandons such a range, which can only lower the result. */
     private static final int MOST_SKIPS = 8;
 
     private static final int GROWTH = 4;

@@ -7,31 +7,30 @@ import static io.kmirrord.statemachine.decision.FailureCode.SOURCE_LOST_DATA;
 
 import org.jspecify.annotations.Nullable;
 
-/** Decides what may be cut from a log that parts from its source at some offset. */
+/** Decides which records may be truncated from a log that diverges from its source at some offset. */
 public sealed interface CutDecision {
 
-    /** Nothing lies above the agreed offset. */
+    /** The log has no records above the agreed offset. */
     record Nothing() implements CutDecision {}
 
-    /** Cut, once the limits allow it; see {@link #overLimit}. */
+    /** Truncate, once the limits allow it; see {@link #overLimit}. */
     record Cut(PlannedCut cut) implements CutDecision {}
 
-    /** Not without an operator. Nothing was touched. */
+    /** The truncation needs the operator's consent. The log is unchanged. */
     record Refused(Failure failure) implements CutDecision {}
 
     /**
      * Consents of the operator.
      *
-     * @param recovery the copy was good until the source changed: it is never emptied for that
-     *     (hazards.md#source-data-loss)
+     * @param recovery the log matched until the source changed, which is never a reason to empty it (hazards.md#source-data-loss)
      */
     record Consent(boolean overwriteLocal, boolean confirmCut, boolean recovery) {}
 
     /**
-     * Decides on a cut at the offset up to which log and source agree. Only a log that holds no record is emptied without an
+     * Decides on a truncation at the offset up to which log and source agree. Only a log that holds no record is emptied without an
      * operator's consent: a stop leaves its mark in partitions that were never written to.
      *
-     * @param sourceLogStart first offset of the source, where a full copy begins
+     * @param sourceLogStart first offset of the source, where replication from scratch starts
      */
     static CutDecision decide(LocalLog log, long agreed, long sourceLogStart, Consent consent) {
         if (agreed >= log.leo()) {
@@ -64,7 +63,7 @@ public sealed interface CutDecision {
     }
 
     /**
-     * Decides on copying a partition in full though nothing parts, as after a pause that lost tombstones
+     * Decides on replicating a partition from scratch without a divergence, as after a pause that lost tombstones
      * (hazards.md#missed-tombstones).
      */
     static CutDecision fullCopy(LocalLog log, long sourceLogStart, Consent consent) {
@@ -72,10 +71,10 @@ public sealed interface CutDecision {
     }
 
     /**
-     * Returns why a cut needs confirmation, null if it needs none.
+     * Returns why a truncation needs confirmation, null if it needs none.
      *
-     * @param bytes size of what is removed
-     * @param ownRecords control records and offset gaps of stops among it, which do not count
+     * @param bytes size of the removed records
+     * @param ownRecords control records and offset gaps of stops among them, which do not count
      */
     static @Nullable Failure overLimit(
             LocalLog log, PlannedCut cut, long bytes, long ownRecords, CutLimits limits, Consent consent) {

@@ -2,7 +2,7 @@
 package io.kmirrord.statemachine.decision;
 
 /**
- * Largest cut that needs no confirmation. Immutable.
+ * The largest truncation that needs no confirmation. Immutable.
  *
  * @param maxRecords {@code max.cut.records}
  * @param maxBytes {@code max.cut.bytes}

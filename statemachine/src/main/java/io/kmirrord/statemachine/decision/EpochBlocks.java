@@ -34,11 +34,11 @@ public final class EpochBlocks {
     }
 
     /**
-     * Returns the next leader epoch to ask for on the way above a source leader epoch: at most {@link #MAX_STEP}
-     * above the present one, so that a far epoch takes several raises.
+     * Returns the next leader epoch to request on the way above a source leader epoch: at most {@link #MAX_STEP} above the present one, so
+     * that a distant epoch takes several raises.
      *
      * @param sourceLeaderEpoch confirmed by source metadata, never taken from a batch
-     * @throws EpochLimitException if the way leads above {@link #MAX_MIRRORED}
+     * @throws EpochLimitException if the target is above {@link #MAX_MIRRORED}
      */
     public static int nextRaise(int dle, int sourceLeaderEpoch) throws EpochLimitException {
         if (sourceLeaderEpoch > MAX_MIRRORED - RAISE_BY) {
@@ -48,7 +48,7 @@ public final class EpochBlocks {
         return towards(dle, sourceLeaderEpoch + RAISE_BY);
     }
 
-    /** Returns the next leader epoch to ask for on the way to the epoch of a stop. */
+    /** Returns the next leader epoch to request on the way to the epoch of a stop. */
     public static int towards(int dle, int target) {
         return (int) Math.max(dle, Math.min(target, (long) dle + MAX_STEP));
     }

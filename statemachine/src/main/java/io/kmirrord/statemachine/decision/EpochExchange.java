@@ -2,16 +2,15 @@
 package io.kmirrord.statemachine.decision;
 
 /**
- * Kafka's OffsetsForLeaderEpoch exchange (hazards.md#diverged-log-end): from a candidate offset downwards until the
- * epoch before it and the end of that epoch agree on both sides. Every question asks for a smaller epoch than the one
- * before, so it ends.
+ * Kafka's OffsetsForLeaderEpoch exchange (hazards.md#diverged-log-end): from a candidate offset downwards until the epoch before it and the
+ * end of that epoch agree on both sides. Every request is for a smaller epoch than the previous one, so the exchange terminates.
  */
 public final class EpochExchange {
 
-    /** State of the exchange after an answer. */
+    /** State of the exchange after a response. */
     public sealed interface Progress {}
 
-    /** Ask the source where an epoch ends. */
+    /** Query the source for the end offset of an epoch. */
     public record Ask(int epoch, long candidate) implements Progress {}
 
     /** The logs agree up to an offset; nothing below it is known to differ. */
@@ -19,7 +18,7 @@ public final class EpochExchange {
 
     private EpochExchange() {}
 
-    /** Begins with a candidate: an offset above which nothing is known to be the source's. */
+    /** Starts with a candidate: an offset above which nothing is known to be the source's. */
     public static Progress begin(LocalLog log, long candidate) {
         long bounded = Math.max(log.logStart(), Math.min(candidate, log.leo()));
         int epoch = log.epochBefore(bounded);
@@ -27,11 +26,11 @@ public final class EpochExchange {
     }
 
     /**
-     * Takes an answer of the source.
+     * Handles a response of the source.
      *
-     * @param epoch largest epoch of the source not above the one asked; -1 if all of the source's are lower, or it has
-     *     none: then nothing of the epoch asked is common
-     * @param endOffset where that epoch ends at the source
+     * @param epoch largest epoch of the source not above the requested one; -1 if all of the source's are lower, or it has none: then no
+     *     record of the requested epoch is common
+     * @param endOffset end offset of that epoch on the source
      */
     public static Progress answer(LocalLog log, Ask requested, int epoch, long endOffset) {
         if (epoch < 0) {

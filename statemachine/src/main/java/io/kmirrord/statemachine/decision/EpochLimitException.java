@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.decision;
 
-/** An epoch beyond what may ever be requested. The message names it and the limit. */
+/** An epoch exceeds the maximum that may be requested. The message names the epoch and the limit. */
 public final class EpochLimitException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.decision;
 
-/** Reasons why a partition is FAILED, with whether time may heal it and what an operator does about it. */
+/** Reasons why a partition is FAILED, each with its remedy and whether it is retriable. */
 public enum FailureCode {
     /** The daemon's release cannot read the mirror's settings, or use them. */
     SETTINGS_UNUSABLE(
@@ -34,13 +34,13 @@ public enum FailureCode {
             "grant the mirror's principal READ and DESCRIBE on the source topic, or check its credentials"),
     SOURCE_UNSUPPORTED(
             true, "the source's Kafka version is too old", "upgrade the source brokers to Kafka 2.1 or later"),
-    /** The source answered with an error that neither time nor other metadata heals, and that has no code of its own. */
+    /** The source responded with an error that neither a retry nor new metadata resolves, and that has no code of its own. */
     SOURCE_REFUSED(
             true,
             "the source rejected a request",
             "look up the error from the message in the source brokers' logs, correct its cause, then run"
                     + " `mirrorctl recover MIRROR --topics TOPIC`"),
-    /** Nothing of that cluster was taken. */
+    /** No data from that cluster was used. */
     SOURCE_OTHER_CLUSTER(
             true,
             "the source's address leads to another cluster",
@@ -49,7 +49,7 @@ public enum FailureCode {
             false,
             "the topic was deleted on the source",
             "stop the topic to keep the replicated records, or remove it from the mirror"),
-    /** The source has fewer partitions: they were added here by hand. */
+    /** The source has fewer partitions: they were added manually on the destination. */
     SOURCE_PARTITION_MISSING(
             true,
             "the destination has more partitions than the source, so keys map to other partitions",
@@ -70,7 +70,7 @@ public enum FailureCode {
             "the source lost records that the destination has",
             "the source lost records that the destination has: stop the topic to keep them; only if they"
                     + " are not needed, run start --overwrite-local after the stop, which can empty the destination log"),
-    /** The source reported a divergence, and then nothing of the copy parts from it. */
+    /** The source reported a divergence, but the comparison that followed found none. */
     SOURCE_UNSTABLE(
             true,
             "the source reported a divergence that could not be located",
@@ -95,7 +95,7 @@ public enum FailureCode {
             "replication could only continue by emptying the destination log",
             "stop the topic to keep its records; only if they are not needed, start it again with"
                     + " --overwrite-local, which empties the destination log"),
-    /** By its checksum, or because it ends inside a batch here. */
+    /** The checksums differ, or an offset of the source falls inside a local batch. */
     TAIL_DIFFERS(
             false,
             "the logs have different records at the same offsets",
@@ -139,19 +139,19 @@ public enum FailureCode {
             false,
             "the controller rejected a change of the fence",
             "correct the cause that the storage bridge gives in the message, then run `mirrorctl recover MIRROR --topics TOPIC`"),
-    /** The fence says STOPPED for this generation: another daemon ended what this one is ending. */
+    /** The fence says STOPPED for this generation: another daemon has already completed this stop. */
     ALREADY_OPEN(
             false,
             "the partition is already writable",
             "the partition is writable; to record that, run `mirrorctl recover MIRROR --topics TOPIC` if the desired state is STOPPED, and"
                     + " otherwise `mirrorctl failover MIRROR --topics TOPIC`"),
-    /** The fence belongs to a later generation, begun while this partition had no leader. */
+    /** The fence belongs to a later generation, started while this partition had no leader. */
     GENERATION_OVERTAKEN(
             false,
             "the fence belongs to a later start of the topic",
             "no action is needed if the topic was started again; otherwise restore the state topic with"
                     + " `mirrorctl state import`"),
-    /** Also by a bridge of another release, until the broker was upgraded. */
+    /** Also caused by a bridge of another release, until the broker is upgraded. */
     BRIDGE_REFUSED(
             true,
             "the storage bridge rejected a request",
@@ -165,7 +165,9 @@ public enum FailureCode {
             "fewer replicas are in sync than min.insync.replicas",
             "restore replicas until min.insync.replicas is met"),
     STORAGE_ERROR(true, "a destination broker reported a storage error", "check the destination brokers' disks"),
-    /** Between describing the log and cutting it a transaction marker was appended, or retention or a cleaner passed the cut. */
+    /**
+     * Between describing and truncating the log, a transaction marker was appended, or retention or a cleaner passed the truncation offset.
+     */
     LOG_MOVED(
             true,
             "the destination log changed just before a truncation",
@@ -175,7 +177,7 @@ public enum FailureCode {
             "a batch is too large for the destination",
             "if the message names segment.bytes, the next config sync raises it automatically; otherwise"
                     + " raise max.frame.bytes of the storage bridge"),
-    /** Also until retention at the source has removed such records. */
+    /** Persists until the topic is rewritten, or retention on the source has removed such records. */
     OLD_MESSAGE_FORMAT(
             true,
             "the source has records in message format 0 or 1",
@@ -191,7 +193,7 @@ public enum FailureCode {
             false,
             "the source deleted records before they were replicated",
             "set on.gap=continue and run `mirrorctl recover MIRROR --topics TOPIC` to resume replication after the gap"),
-    /** The source removed tombstones before they were copied. */
+    /** The source removed tombstones before they were replicated. */
     LONG_PAUSE(
             false,
             "the destination may keep keys that were deleted on the source",
@@ -227,17 +229,17 @@ public enum FailureCode {
         this.remedy = remedy;
     }
 
-    /** Returns whether repeating the same may succeed without an operator. */
+    /** Returns whether a retry may succeed without an operator. */
     public boolean retryable() {
         return retryable;
     }
 
-    /** Returns what happened, as a clause. */
+    /** Returns a description of the failure, as a clause. */
     public String meaning() {
         return meaning;
     }
 
-    /** Returns what an operator does about it, a phrase without a full stop. */
+    /** Returns the remedy, a phrase without a full stop. */
     public String remedy() {
         return remedy;
     }

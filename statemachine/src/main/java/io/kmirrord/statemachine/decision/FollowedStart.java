@@ -4,20 +4,20 @@ package io.kmirrord.statemachine.decision;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Log start up to which a copy follows its source. It follows at once, unless the source keeps less than half of what the copy
- * holds, or a setting of the source that keeps less is not applied here yet: then it waits as long as such a setting does, and
- * what a later mistake removes waits as long again. Retention by the settings in force here removes records at any time, as in
- * every topic. Immutable.
+ * The log start offset up to which a mirror partition follows its source. It follows immediately, unless the source retains less than half
+ * of the partition's records, or a source config that retains less is not yet applied on the destination. It then waits as long as such a
+ * config does, and the deletions of a later mistake wait for the same delay again. Retention under the destination's current configs
+ * deletes records at any time, as in every topic. Immutable.
  *
- * @param heldSinceMs when the copy stopped to follow, 0 while it follows
- * @param dueStart how far it may follow when that is over
+ * @param heldSinceMs when the partition stopped following, 0 while it follows
+ * @param dueStart how far it may follow after the delay
  * @param seenStart log start of the source when this was decided, -1 if that is not known
- * @param mayStartAt where the copy may begin now; -1: where it does
+ * @param mayStartAt the log start offset that the partition may advance to now; -1: unchanged
  */
 public record FollowedStart(long heldSinceMs, long dueStart, long seenStart, long mayStartAt) {
 
     /**
-     * First offsets of a copy and its source, and the offsets after their last ones.
+     * The log start and end offsets of a mirror partition and its source.
      *
      * @param used returns an offset without the offset gaps below it, which would outweigh all records
      */
@@ -27,7 +27,7 @@ public record FollowedStart(long heldSinceMs, long dueStart, long seenStart, lon
             this(copyStart, copyEnd, sourceStart, sourceEnd, LongUnaryOperator.identity());
         }
 
-        /** Returns whether the source keeps less than half of what the copy holds. */
+        /** Returns whether the source retains less than half of the mirror partition's records. */
         public boolean shrink() {
             long held = used.applyAsLong(copyEnd) - used.applyAsLong(copyStart);
             long kept = Math.max(0, used.applyAsLong(sourceEnd) - used.applyAsLong(Math.max(sourceStart, copyStart)));
@@ -35,23 +35,24 @@ public record FollowedStart(long heldSinceMs, long dueStart, long seenStart, lon
         }
     }
 
-    /** A copy that begins where its source does. */
+    /** A mirror partition with the same log start offset as its source. */
     public static final FollowedStart LEVEL = new FollowedStart(0, 0, -1, -1);
 
     /**
-     * Returns what the leader before has recorded.
+     * Returns the state that the previous leader recorded.
      *
-     * @param heldStart log start of the source when the copy stopped to follow; 0 by earlier releases: all is due at once
+     * @param heldStart log start of the source when the partition stopped following; 0 from earlier releases, where all deletions are due
+     *     together
      */
     public static FollowedStart recorded(long heldSinceMs, long heldStart) {
         return new FollowedStart(heldSinceMs, heldStart == 0 ? Long.MAX_VALUE : heldStart, -1, -1);
     }
 
     /**
-     * Decides again, for a source that begins above its copy's log start.
+     * Decides again, for a source that starts above the mirror partition's log start offset.
      *
-     * @param settingSinceMs when the newest setting that keeps less was first seen at the source and waits here, 0 for none
-     * @param delayMs how long a copy is held back; 0: not at all, {@link Long#MAX_VALUE}: without end
+     * @param settingSinceMs when the newest pending config that retains less was first seen on the source, 0 for none
+     * @param delayMs how long deletions are delayed; 0: not at all, {@link Long#MAX_VALUE}: indefinitely
      */
     public FollowedStart next(Logs logs, long settingSinceMs, long delayMs, long nowMs) {
         long sourceStart = logs.sourceStart();
@@ -62,8 +63,8 @@ public record FollowedStart(long heldSinceMs, long dueStart, long seenStart, lon
         if (heldSinceMs == 0) {
             return held(sourceStart, nowMs);
         }
-        // Small deletions right after the large one are due with it: else a copy would never be level again.
-        // Records that are not copied yet do not count: after an outage there may be many.
+        // Small deletions right after the large one are due with it; otherwise the log start offsets would never match
+        // again. Unreplicated records do not count: after an outage there may be many.
         Logs since = new Logs(
                 seenStart, logs.copyEnd(), sourceStart, Math.min(logs.copyEnd(), logs.sourceEnd()), logs.used());
         boolean small = seenStart == dueStart && !settingWaits && !since.shrink();
@@ -76,7 +77,7 @@ public record FollowedStart(long heldSinceMs, long dueStart, long seenStart, lon
                 : held(sourceStart, nowMs);
     }
 
-    /** The same for a copy that has no records before this offset, though its log begins earlier. */
+    /** Returns the same for a mirror partition that has no records before this offset, although its log starts earlier. */
     public FollowedStart to(long offset) {
         return new FollowedStart(heldSinceMs, dueStart, seenStart, offset);
     }

@@ -9,13 +9,11 @@ import java.util.List;
  * @param logStart first offset
  * @param leo log end offset
  * @param highWatermark at most {@code leo}
- * @param epochs the leader-epoch cache, both numbers strictly rising
+ * @param epochs the leader-epoch cache, both numbers strictly increasing
  * @param compacted the topic's cleanup policy has or had {@code compact}
- * @param everOpen clients could write here at some time: false only for a topic that was created fenced and never
- *     stopped since
+ * @param everOpen clients could write to this log at some time: false only for a topic that was created fenced and never stopped since
  * @param replicas the leader and its followers
- * @param controlOnly nothing but control batches is known to be in the log, such as the mark of a stop: no record is lost
- *     with it
+ * @param controlOnly the log is known to contain only control batches, such as the mark of a stop: no record is lost with it
  */
 public record LocalLog(
         long logStart,
@@ -63,7 +61,7 @@ public record LocalLog(
         return found;
     }
 
-    /** Returns where an epoch that the log holds begins; the first offset if it does not hold it. */
+    /** Returns the start offset of an epoch; the log start offset if the log does not contain the epoch. */
     public long startOfEpoch(int epoch) {
         for (EpochStart entry : epochs) {
             if (entry.epoch() == epoch) {
@@ -73,7 +71,7 @@ public record LocalLog(
         return logStart;
     }
 
-    /** Returns where the epochs up to a given one end; the first offset if the log holds none of them. */
+    /** Returns the end offset of the epochs up to a given one; the log start offset if the log contains none of them. */
     public long endOfEpoch(int epoch) {
         boolean held = false;
         for (EpochStart entry : epochs) {
@@ -86,7 +84,7 @@ public record LocalLog(
     }
 
     /**
-     * Returns whether a cleaner of any replica has passed an offset: a cut there would lose keys
+     * Returns whether a cleaner of any replica has passed an offset: a truncation to that offset would lose keys
      * (hazards.md#cut-after-compaction).
      */
     public boolean cleanedBeyond(long offset) {

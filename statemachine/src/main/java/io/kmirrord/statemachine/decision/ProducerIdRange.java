@@ -5,14 +5,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
 /**
- * The producer ids that a destination gives to its own clients, apart from those that come in mirrored batches
+ * The producer ids that a destination assigns to its own clients, disjoint from those in mirrored batches
  * (hazards.md#producer-id-collision). A value; pure.
  *
- * <p>A slot is 2^40 consecutive ids, about a year of all that a broker can ask of its controller. Slot 0 is where every
- * cluster begins and is nobody's. A cluster's slot is a hash of its id, fixed for ever: FNV-1a of 64 bits over its UTF-8
- * bytes, mixed so that every bit counts in the remainder, modulo {@link #HASHED_SLOTS}, plus 1. Two clusters whose slot s is the same
- * leave it both: the one whose id is lower takes s + 1, the other s + 2, so that each comes to the same, whichever is the destination
- * first. A cluster that mirrors with a third may be in s all the same, which is why both keep out of it.
+ * <p>A slot is 2^40 consecutive ids, about a year's worth at the highest rate at which a broker can request them from its controller. Every
+ * cluster starts in slot 0, which no cluster owns. A cluster's slot is a permanently fixed hash of its id: FNV-1a of 64 bits over its UTF-8
+ * bytes, mixed so that every bit counts in the remainder, modulo {@link #HASHED_SLOTS}, plus 1. If two clusters have the same slot s, both
+ * leave it: the one with the lower id takes s + 1 and the other s + 2, so the result does not depend on which is the destination first. A
+ * cluster that mirrors with a third one may still be in s, which is why both avoid it.
  *
  * @param slot of the destination, 1 to 2^22 - 1
  * @param avoided slots that the source may use
@@ -20,31 +20,31 @@ import java.util.Set;
 public record ProducerIdRange(int slot, Set<Integer> avoided) {
     /** Ids of a slot, as a power of two. */
     public static final int SLOT_BITS = 40;
-    /** Slots that clusters begin in. Some above them are left for moving up; all are below 2^62, the bridge's limit. */
+    /** The number of initial slots. Some above them are reserved for moving up; all are below 2^62, the bridge's limit. */
     public static final int HASHED_SLOTS = (1 << 22) - 1025;
 
     public ProducerIdRange {
         avoided = Set.copyOf(avoided);
     }
 
-    /** Decision on the present next id. */
+    /** A decision on the current next producer id. */
     public sealed interface Verdict {}
 
     /**
-     * It may stay.
+     * The next id may stay.
      *
-     * @param least every id of the destination's own from now on is at least this one
+     * @param least lower bound of every id that the destination assigns from now on
      */
     public record Keep(long least) implements Verdict {}
 
     /**
-     * It must be raised.
+     * The next id must be raised.
      *
      * @param next to at least this one
      */
     public record Raise(long next) implements Verdict {}
 
-    /** Returns the range of a destination towards one source; their ids may be any text. */
+    /** Returns the range of a destination for one source; their ids may be any text. */
     public static ProducerIdRange of(String clusterId, String sourceClusterId) {
         int slot = slotOf(clusterId);
         int source = slotOf(sourceClusterId);
@@ -61,8 +61,8 @@ public record ProducerIdRange(int slot, Set<Integer> avoided) {
     }
 
     /**
-     * Judges the id from which on the controller gives out. One at or above the base that lies in no avoided slot is kept,
-     * so that what was reserved against another source lasts; one in an avoided slot moves up to the next that is not.
+     * Checks the next id that the controller assigns. An id at or above the base and outside the avoided slots is kept, so that a
+     * reservation for another source stays valid. An id in an avoided slot moves up to the next free slot.
      *
      * @param present 0 or more
      */
@@ -82,7 +82,7 @@ public record ProducerIdRange(int slot, Set<Integer> avoided) {
         return slot << SLOT_BITS;
     }
 
-    /** Returns the slot that a cluster begins in: 1 to {@link #HASHED_SLOTS}. */
+    /** Returns a cluster's initial slot: 1 to {@link #HASHED_SLOTS}. */
     static int slotOf(String clusterId) {
         long hash = 0xcbf29ce484222325L;
         for (byte b : clusterId.getBytes(StandardCharsets.UTF_8)) {

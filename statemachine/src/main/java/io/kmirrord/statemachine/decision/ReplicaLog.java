@@ -2,8 +2,8 @@
 package io.kmirrord.statemachine.decision;
 
 /**
- * A replica of a partition, as far as a cut must know it. Immutable.
+ * The facts about a replica that a truncation needs. Immutable.
  *
- * @param cleanerCheckpoint offset up to which its cleaner passed, -1 if never or unknown
+ * @param cleanerCheckpoint offset that its cleaner has reached, -1 if it never ran or is unknown
  */
 public record ReplicaLog(int nodeId, long cleanerCheckpoint) {}

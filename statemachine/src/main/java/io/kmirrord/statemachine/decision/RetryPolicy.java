@@ -7,10 +7,10 @@ package io.kmirrord.statemachine.decision;
  * @param initialMs delay before the first retry, at least 1
  * @param maxMs largest delay before jitter
  * @param maxAttempts retries before an operator is needed; 0: never retried
- * @param jitter share of the delay that randomness moves it up or down, 0 to 1
+ * @param jitter fraction of the delay that is randomly added or subtracted, 0 to 1
  */
 public record RetryPolicy(long initialMs, long maxMs, int maxAttempts, double jitter) {
-    /** Tries for a month: what heals by itself, as a source that is away over a weekend, must not wait for an operator. */
+    /** Retries for a month: a transient failure, such as a source that is unreachable over a weekend, must not need an operator. */
     public static final RetryPolicy DEFAULT = new RetryPolicy(1_000, 300_000, 10_000, 0.2);
 
     public RetryPolicy {

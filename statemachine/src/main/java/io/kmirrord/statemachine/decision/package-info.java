@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Decisions as pure functions over values: epochs, where a log and its source part, what may be cut, where a consumer
- * group goes on, when to retry.
+ * Decisions as pure functions over values: epochs, where a log diverges from its source, which records may be truncated, where a consumer
+ * group resumes, and when to retry.
  */
 @NullMarked
 package io.kmirrord.statemachine.decision;

@@ -5,13 +5,13 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A thing that is on one side only, or is not the same on both. Immutable. Holds no secret.
+ * An item that exists on only one side, or differs between the sides. Immutable. Holds no secret.
  *
- * @param name of the thing, unique within the subject
- * @param source what is there, null for nothing
- * @param destination what is here, null for nothing
- * @param note why, if it is known, and what becomes of it; may be empty
- * @param intended the mirror means it to differ, or it passes by itself in the ordinary course
+ * @param name of the item, unique within the subject
+ * @param source its value on the source, null if absent
+ * @param destination its value on the destination, null if absent
+ * @param note the cause, if known, and what will happen to the item; may be empty
+ * @param intended the mirror is configured to differ, or the difference resolves automatically in normal operation
  */
 public record Difference(
         Subject subject,
@@ -26,7 +26,7 @@ public record Difference(
             .thenComparing(Difference::intended)
             .thenComparing(Difference::name);
 
-    /** On which side the thing is. */
+    /** The side on which the item exists. */
     public enum Kind {
         ONLY_SOURCE,
         ONLY_DESTINATION,

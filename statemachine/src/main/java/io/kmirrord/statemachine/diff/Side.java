@@ -8,7 +8,7 @@ public enum Side {
     SOURCE,
     DESTINATION;
 
-    /** As it is shown. */
+    /** Returns the display name. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** Subjects of a comparison, in the order in which they are shown. */
 public enum Subject {
-    /** Topics of the mirror: whether they are there, their ids and numbers of partitions. */
+    /** Topics of the mirror: their existence, ids and partition counts. */
     TOPICS,
     /** Configs that are set on topics. */
     CONFIGS,
@@ -17,17 +17,17 @@ public enum Subject {
     ACLS,
     /** Client quotas of the whole cluster. */
     QUOTAS,
-    /** Names and mechanisms of SCRAM users of the whole cluster; nothing of their credentials. */
+    /** Names and mechanisms of SCRAM users of the whole cluster; not their credentials. */
     USERS;
 
-    /** Returns the one of a name, empty for that of a later release. */
+    /** Returns the subject with this name; empty for one of a later release. */
     public static Optional<Subject> of(String name) {
         return Arrays.stream(values())
                 .filter(subject -> subject.toString().equals(name))
                 .findFirst();
     }
 
-    /** As it is written on the command line and in requests. */
+    /** Returns the name used on the command line and in requests. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -6,7 +6,7 @@ package io.kmirrord.statemachine.diff;
  *
  * @param subject its name; that of a later release is possible
  * @param text what could not be read, and why
- * @param remedy what to do about it, such as the right to grant and to whom
+ * @param remedy what to do about it, such as the permission to grant and to whom
  */
 public record Unread(String subject, Side side, String text, String remedy) {
     public Unread(Subject subject, Side side, String text, String remedy) {

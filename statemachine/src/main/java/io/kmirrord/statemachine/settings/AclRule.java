@@ -10,18 +10,18 @@ import java.util.Locale;
  * A part of a declared scope of ACLs (KIP-1279 "acls.include"); {@link #ANY} in a field means any. Immutable.
  *
  * @param resourceType TOPIC, GROUP or TRANSACTIONAL_ID
- * @param resourceName a name or an RE2 pattern of whole names
+ * @param resourceName a name or an RE2 pattern that matches whole names
  * @param operation as Kafka names it, such as READ
  * @param permission ALLOW or DENY
- * @param principal a principal or an RE2 pattern of whole ones, such as {@code User:app}
+ * @param principal a principal or an RE2 pattern that matches whole principals, such as {@code User:app}
  */
 public record AclRule(String resourceType, String resourceName, String operation, String permission, String principal) {
-    /** Of each field. */
+    /** The wildcard, valid in every field. */
     public static final String ANY = "*";
 
     private static final List<String> TYPES = List.of("TOPIC", "GROUP", "TRANSACTIONAL_ID");
     private static final List<String> PERMISSIONS = List.of("ALLOW", "DENY");
-    /** Those that topics, groups and transactional ids have. */
+    /** The operations that apply to topics, groups and transactional ids. */
     private static final List<String> OPERATIONS = List.of(
             "ALL",
             "READ",
@@ -40,10 +40,10 @@ public record AclRule(String resourceType, String resourceName, String operation
                     + " commas, such as topic;orders-.*;READ;ALLOW;User:app";
 
     /**
-     * Reads rules that are separated by commas. Names and principals, as those of certificates, may hold commas too: only the
-     * last one between a principal and the next rule's resource type separates.
+     * Reads rules that are separated by commas. Names and principals, such as those of certificates, may contain commas too: only the last
+     * comma between a principal and the next rule's resource type is a separator.
      *
-     * @throws IllegalArgumentException naming the bad value and what is accepted
+     * @throws IllegalArgumentException naming the bad value and the accepted ones
      */
     public static List<AclRule> list(String text) {
         String[] fields = text.split(";", -1);

@@ -7,7 +7,7 @@ import java.util.List;
  * Settings of the ACL sync: scope and interval (KIP-1279 8.7). Immutable.
  *
  * @param includes the declared scope, not empty if the sync is enabled
- * @param excludes the same, stronger
+ * @param excludes in the same form; they take precedence
  * @param intervalMs between two rounds
  */
 public record AclSettings(boolean enabled, List<AclRule> includes, List<AclRule> excludes, long intervalMs) {
@@ -18,7 +18,7 @@ public record AclSettings(boolean enabled, List<AclRule> includes, List<AclRule>
         excludes = List.copyOf(excludes);
     }
 
-    /** Returns these, with all that can be synced for a scope where none is declared. */
+    /** Returns these settings, with a scope of all syncable ACLs if none is declared. */
     public AclSettings declaredOrAll() {
         return includes.isEmpty() ? new AclSettings(enabled, AclRule.list(ALL), excludes, intervalMs) : this;
     }

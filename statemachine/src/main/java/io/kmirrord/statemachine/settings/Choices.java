@@ -10,9 +10,9 @@ final class Choices {
     private Choices() {}
 
     /**
-     * Reads one.
+     * Parses a constant.
      *
-     * @throws IllegalArgumentException naming the text and what is accepted
+     * @throws IllegalArgumentException naming the text and the accepted values
      */
     static <E extends Enum<E>> E of(String text, Class<E> type) {
         for (E value : type.getEnumConstants()) {
@@ -26,7 +26,7 @@ final class Choices {
     /**
      * Reads true or false.
      *
-     * @throws IllegalArgumentException naming the text and what is accepted
+     * @throws IllegalArgumentException naming the text and the accepted values
      */
     static boolean bool(String text) {
         if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) {
@@ -35,7 +35,7 @@ final class Choices {
         throw new IllegalArgumentException("'" + text + "'; accepted: true, false");
     }
 
-    /** All of a type, comma-separated. */
+    /** Returns all constants of a type, comma-separated. */
     static <E extends Enum<E>> String words(Class<E> type) {
         return Arrays.stream(type.getEnumConstants()).map(Choices::word).collect(Collectors.joining(", "));
     }

@@ -11,15 +11,15 @@ import java.util.stream.Collectors;
 /**
  * Settings of the config sync (KIP-1279 8.4). Immutable.
  *
- * @param overrides values of mirror topics by key, whatever the source has and whatever is excluded
- * @param excludes keys that are not taken from the source, beside those that never are
+ * @param overrides values of mirror topics by key, regardless of the source's values and of exclusions
+ * @param excludes keys that are not synced from the source, in addition to those that never are
  * @param intervalMs between two rounds
- * @param onShrink reaction to a config of the source that lets this copy keep less (hazards.md#source-data-loss)
+ * @param onShrink reaction to a config of the source that reduces the mirror topic's retention (hazards.md#source-data-loss)
  * @param shrinkDelayMs how long the source must have held such a config
  */
 public record ConfigSettings(
         Map<String, String> overrides, Set<String> excludes, long intervalMs, OnShrink onShrink, long shrinkDelayMs) {
-    /** Of a topic whose records may lie elsewhere than in its log. */
+    /** The config of a topic whose records may be in remote storage. */
     public static final String REMOTE_STORAGE = "remote.storage.enable";
 
     /** Configs that are never synced: those of the source cluster, and those that Kafka 4 removed. */
@@ -32,14 +32,14 @@ public record ConfigSettings(
             "min.insync.replicas",
             "unclean.leader.election.enable");
 
-    /** Of other vendors, of mirroring itself, and of tiered storage. */
+    /** Prefixes of the configs of other vendors, of mirroring itself, and of tiered storage. */
     private static final List<String> NEVER_PREFIXES = List.of("confluent.", "local.retention.", "mirror.", "remote.");
 
-    /** Reactions to a config of the source that lets this copy keep less. */
+    /** Reactions to a config of the source that reduces the mirror topic's retention. */
     public enum OnShrink {
         /** It is applied once the source has held it for the delay. */
         DELAY,
-        /** It is applied at once. */
+        /** It is applied immediately. */
         APPLY,
         /** It is never applied. */
         KEEP
@@ -66,7 +66,9 @@ public record ConfigSettings(
                 reader.get(MirrorSetting.SOURCE_SHRINK_DELAY));
     }
 
-    /** Returns how long this copy keeps what the source does not: 0 for not at all, {@link Long#MAX_VALUE} without end. */
+    /**
+     * Returns how long the mirror topic keeps records that the source has deleted: 0 for not at all, {@link Long#MAX_VALUE} indefinitely.
+     */
     public long shrinkWaitMs() {
         return switch (onShrink) {
             case APPLY -> 0;
@@ -84,17 +86,17 @@ public record ConfigSettings(
         return key.startsWith("remote.") || key.startsWith("local.retention.");
     }
 
-    /** Returns whether a config is taken from the source: unless it is overridden. */
+    /** Returns whether a config is synced from the source, unless it is overridden. */
     public boolean takes(String key) {
         return !isNeverSynced(key) && !excludes.contains(key);
     }
 
-    /** Returns whether no mirror takes a config from its source. */
+    /** Returns whether a config is excluded from the sync in every mirror. */
     public static boolean isNeverSynced(String key) {
         return NEVER.contains(key) || NEVER_PREFIXES.stream().anyMatch(key::startsWith);
     }
 
-    /** Returns what a topic is to have whose source has these configs: no other key is under sync. */
+    /** Returns the desired configs of a mirror topic whose source has these configs. No other key is synced. */
     public Map<String, String> wanted(Map<String, String> source) {
         Map<String, String> wanted = new HashMap<>(source);
         wanted.keySet().removeIf(key -> !takes(key));

@@ -8,7 +8,7 @@ import java.util.List;
  * Settings of the group sync: groups and interval (KIP-1279 "groups.include"). Immutable.
  *
  * @param includes group ids and RE2 patterns of whole ids
- * @param excludes the same, stronger
+ * @param excludes in the same form; they take precedence
  * @param intervalMs between two rounds
  * @param configs group configs are synced too
  */

@@ -13,20 +13,19 @@ import java.util.TreeSet;
 
 /**
  * The settings of a mirror, as {@link MirrorSetting} lists them: keys without class names and without secrets
- * (hazards.md#untrusted-state-topic). Both the operator's tool and the daemons read them with {@link #parse}.
- * Immutable.
+ * (hazards.md#untrusted-state-topic). Both the operator's tool and the daemons read them with {@link #parse}. Immutable.
  *
  * @param source where to read
- * @param fetchBytesPerSecond what each daemon fetches for the mirror at most; 0: no limit
+ * @param fetchBytesPerSecond the maximum fetch rate of each daemon for the mirror; 0: no limit
  * @param fetchIntervalMs between rounds of fetches, with the default of new mirrors
- * @param replicationFactor of topics that are created; -1: as the destination has it
+ * @param replicationFactor of topics that are created; -1: the destination's default
  * @param retry of failures
- * @param onGap reaction to retention at the source that overtook the mirror
+ * @param onGap reaction to retention on the source that overtook the mirror
  * @param groups which consumer groups' offsets are synced, and how often
- * @param configs which configs of topics are taken from the source, and how
- * @param acls which ACLs are taken from the source
- * @param onSourceDelete what becomes of a topic that was deleted at the source
- * @param verify whether copies are compared with the source by themselves, and how fast
+ * @param configs which topic configs are synced from the source, and how
+ * @param acls which ACLs are synced from the source
+ * @param onSourceDelete reaction to the deletion of a topic on the source
+ * @param verify whether mirror partitions are compared with the source automatically, and how fast
  * @param ignoredNodes destination nodes that do not delay new topics while they are down
  * @param consistentWindowMs how far a consistent failover can go back; 0 if the mirror does not enable it
  */
@@ -60,11 +59,11 @@ public record MirrorSettings(
 
     public static final String SALVAGE_SCOPE = "salvage.scope";
 
-    /** Reactions to the deletion of a mirrored topic at the source. Never are data deleted. */
+    /** Reactions to the deletion of a mirrored topic on the source. Data is never deleted. */
     public enum OnSourceDelete {
-        /** Its partitions are FAILED, and nobody writes to them, until an operator stops it or recovers it. */
+        /** Its partitions are FAILED, and read-only, until an operator stops or recovers the topic. */
         KEEP,
-        /** It is stopped once all of its partitions are FAILED by that: its clients may write to it. */
+        /** The topic is stopped once all of its partitions are FAILED for that reason; clients may then write to it. */
         STOP
     }
 
@@ -120,7 +119,7 @@ public record MirrorSettings(
         return settings;
     }
 
-    /** As {@link #parse}, where nothing is to be done with settings that cannot be used, and others report why. */
+    /** As {@link #parse}, for callers that ignore unusable settings, which are reported elsewhere. */
     public static Optional<MirrorSettings> usable(Map<String, String> values) {
         try {
             return Optional.of(parse(values));
@@ -130,9 +129,9 @@ public record MirrorSettings(
     }
 
     /**
-     * Returns what decisions about a topic read.
+     * Returns the settings that decisions about a topic use.
      *
-     * @param compacted {@code cleanup.policy} of the topic holds {@code compact}
+     * @param compacted {@code cleanup.policy} of the topic contains {@code compact}
      */
     public Settings forTopic(boolean compacted) {
         return new Settings(

@@ -3,7 +3,7 @@ package io.kmirrord.statemachine.settings;
 
 import java.util.regex.Pattern;
 
-/** Rules of names. Pure. */
+/** Validation rules for names. Pure. */
 public final class Names {
     private static final Pattern MIRROR = Pattern.compile("[a-zA-Z0-9._-]{1,100}");
     private static final Pattern PROFILE = Pattern.compile("[a-zA-Z0-9._-]{1,64}");
@@ -21,7 +21,7 @@ public final class Names {
     /**
      * Checks a mirror's name.
      *
-     * @throws IllegalArgumentException naming it and what is accepted
+     * @throws IllegalArgumentException with the name and the accepted form
      */
     public static String mirror(String name) {
         if (!isMirror(name)) {
@@ -34,7 +34,7 @@ public final class Names {
     /**
      * Checks the name of a source profile, which is part of a file's name.
      *
-     * @throws IllegalArgumentException naming it and what is accepted
+     * @throws IllegalArgumentException with the name and the accepted form
      */
     public static String profile(String name) {
         if (!PROFILE.matcher(name).matches() || isDots(name)) {
@@ -49,20 +49,20 @@ public final class Names {
         return MIRROR.matcher(name).matches() && !isDots(name);
     }
 
-    /** Returns whether a text can be a topic's name, and so is no pattern but itself. */
+    /** Returns whether a text can be a topic's name, and so is a literal rather than a pattern. */
     public static boolean isTopic(String name) {
         return TOPIC.matcher(name).matches() && !isDots(name);
     }
 
     /**
-     * Returns whether a text can be a principal, and so is no pattern but itself: a type and a name without pattern
-     * characters but the dot; or everyone, {@code User:*}.
+     * Returns whether a text can be a principal, and so is a literal rather than a pattern: a type and a name without pattern characters
+     * other than the dot; or everyone, {@code User:*}.
      */
     public static boolean isPrincipal(String name) {
         return PRINCIPAL.matcher(name).matches();
     }
 
-    /** Returns whether a topic is internal, Kafka's or ours, and so never mirrored. */
+    /** Returns whether a topic is internal, to Kafka or kmirrord, and so never mirrored. */
     public static boolean isInternal(String topic) {
         return topic.startsWith(INTERNAL_PREFIX);
     }

@@ -6,7 +6,7 @@ import java.util.Comparator;
 
 /** Suggests the closest valid word for a misspelled one. Pure. */
 public final class Nearest {
-    /** Somebody else may have written the word: the time that it takes grows with its length. */
+    /** The word may be untrusted, and the running time grows with its length. */
     private static final int MOST = 100;
 
     private Nearest() {}

@@ -27,7 +27,7 @@ public record OrderSetting(List<List<List<String>>> orders) {
     /**
      * Checks the syntax, but not the patterns.
      *
-     * @throws IllegalArgumentException naming the text and what is accepted
+     * @throws IllegalArgumentException naming the text and the accepted syntax
      */
     public static OrderSetting parse(String text) {
         OrderSetting setting = new OrderSetting(split(text, ";")

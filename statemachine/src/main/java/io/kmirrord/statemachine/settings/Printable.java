@@ -2,8 +2,8 @@
 package io.kmirrord.statemachine.settings;
 
 /**
- * Text from outside, made safe for logs and terminals: control characters could forge lines and steer a terminal, formatting
- * characters could reverse what is read. Pure.
+ * Makes untrusted text safe for logs and terminals: control characters could forge lines and control a terminal, and formatting characters
+ * could reverse the displayed text. Pure.
  */
 public final class Printable {
     private static final char FIRST_PRINTABLE = ' ';
@@ -12,18 +12,18 @@ public final class Printable {
 
     private Printable() {}
 
-    /** Returns the text on one line: characters that are not printable, but for tabs, are written as escapes such as \n and \u001b. */
+    /** Returns the text on one line: characters that are not printable, except tabs, are written as escapes such as \n and \u001b. */
     public static String line(String text) {
         return escaped(text, false);
     }
 
-    /** As {@link #line}, and cut off where it is longer than a line of a log should be. */
+    /** As {@link #line}, but truncated to a length that suits a log line. */
     public static String shortLine(String text) {
         String line = line(text.length() > MOST ? text.substring(0, MOST) : text);
         return text.length() > MOST ? line + "... (" + text.length() + " characters)" : line;
     }
 
-    /** As {@link #line}, but keeps ends of lines. */
+    /** As {@link #line}, but keeps line breaks. */
     public static String lines(String text) {
         return escaped(text, true);
     }

@@ -36,7 +36,7 @@ public final class SettingsException extends Exception {
                 .toList();
     }
 
-    /** Leaves out the middle of a long text: what is wrong stands at its beginning, what is accepted at its end. */
+    /** Omits the middle of a long text: the problem is at its start, and the accepted values are at its end. */
     private static String shortened(String problem) {
         int length = problem.length();
         return length <= MOST
@@ -45,7 +45,7 @@ public final class SettingsException extends Exception {
                         + problem.substring(length - MOST / 2);
     }
 
-    /** One line each: the key, its bad value, the accepted ones. Not empty. */
+    /** Returns one line per problem: the key, its bad value, the accepted ones. Not empty. */
     public List<String> problems() {
         return problems.stream().map(SettingProblem::text).toList();
     }

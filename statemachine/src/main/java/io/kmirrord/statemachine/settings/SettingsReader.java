@@ -12,11 +12,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads typed values out of text properties and gathers what is wrong with them. A getter that finds a problem notes it
- * and returns the default, so that one pass finds all. Confined to one thread.
+ * Reads typed values from text properties and collects their problems. A getter that finds a problem records it and returns the default, so
+ * that one pass finds all. Confined to one thread.
  */
 public final class SettingsReader {
-    /** Somebody else may have written thousands of keys into a record. */
+    /** An untrusted writer may have put thousands of keys into a record. */
     private static final int MOST_PROBLEMS = 50;
 
     private final Map<String, String> values;
@@ -33,19 +33,19 @@ public final class SettingsReader {
         return setting.reading().apply(this);
     }
 
-    /** Returns whether a key has a value, good or bad. */
+    /** Returns whether a key has a value, valid or not. */
     public boolean isSet(String key) {
         return text(key) != null;
     }
 
-    /** Notes a problem if a setting is missing. */
+    /** Records a problem if a setting is missing. */
     public void require(Setting<?> setting) {
         if (!isSet(setting.key())) {
             missing(setting.key());
         }
     }
 
-    /** A whole number between two bounds, both allowed. */
+    /** An integer between two inclusive bounds. */
     public long number(String key, long otherwise, long min, long max) {
         String text = text(key);
         if (text == null) {
@@ -68,7 +68,7 @@ public final class SettingsReader {
         return (int) number(key, otherwise, min, max);
     }
 
-    /** A value that must be there. The parser throws IllegalArgumentException with what is accepted. */
+    /** A required value. The parser throws IllegalArgumentException with the accepted values. */
     public <T> T required(String key, T placeholder, Function<String, T> parser) {
         if (text(key) == null) {
             missing(key);
@@ -108,12 +108,12 @@ public final class SettingsReader {
         return found;
     }
 
-    /** Notes a problem that a change of this key would resolve. The text is the whole message. */
+    /** Records a problem that a change of this key would resolve. The text is the whole message. */
     public void problem(String key, String text) {
         problems.add(new SettingProblem(key, text));
     }
 
-    /** To be called last: also complains of keys that nobody requested. */
+    /** Must be called last: also reports keys that were never read. */
     public void throwProblems() throws SettingsException {
         List<String> candidates = new ArrayList<>(known);
         candidates.addAll(prefixes);

@@ -13,7 +13,7 @@ import java.util.function.Function;
 public final class SettingsTable {
     private final List<Setting<?>> rows = new ArrayList<>();
 
-    /** A whole number between two bounds, both allowed. */
+    /** An integer between two inclusive bounds. */
     public Setting<Long> number(String key, long byDefault, long min, long max, String meaning) {
         String range = max == Long.MAX_VALUE ? "from " + min : min + " to " + max;
         return add(key, Long.toString(byDefault), range, meaning, reader -> reader.number(key, byDefault, min, max));
@@ -44,7 +44,7 @@ public final class SettingsTable {
                 reader -> reader.optional(key, byDefault, text -> Choices.of(text, type)));
     }
 
-    /** A text with a default. The parser throws IllegalArgumentException with what is accepted. */
+    /** A text with a default. The parser throws IllegalArgumentException with the accepted values. */
     public <T> Setting<T> text(String key, String byDefault, Function<String, T> parser, String meaning) {
         T value = parser.apply(byDefault);
         return add(key, byDefault, "", meaning, reader -> reader.optional(key, value, parser));
@@ -55,7 +55,7 @@ public final class SettingsTable {
         return add(key, "", "", meaning, reader -> reader.optional(key, missing, parser));
     }
 
-    /** A text that must be there, as {@link #text}. */
+    /** A required text, as {@link #text}. */
     public <T> Setting<T> required(String key, T placeholder, Function<String, T> parser, String meaning) {
         return add(key, "", "", meaning, reader -> reader.required(key, placeholder, parser));
     }

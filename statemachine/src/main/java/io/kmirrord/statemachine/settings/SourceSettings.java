@@ -11,10 +11,10 @@ import java.util.regex.Pattern;
 /**
  * The source of a mirror: the name of a profile that the daemons' hosts have, or addresses of a source in plain text. Immutable.
  *
- * @param profile the file NAME.properties on each host says where the source is and how to log in; empty if the source is
- *     named by its addresses
+ * @param profile the file NAME.properties on each host has the source's addresses and credentials; empty if the source is named by its
+ *     addresses
  * @param bootstrap host:port or [v6]:port; empty with a profile
- * @param addressMap advertised=reachable, comma-separated; empty: none; always with a profile
+ * @param addressMap advertised=reachable, comma-separated; empty: none; always empty with a profile
  * @param metadataPollMs how often topics and leaders are requested
  * @param topicNames maps the source's topic names to those on the destination
  */
@@ -59,7 +59,7 @@ public record SourceSettings(
                             + " plaintext; create a source profile with security.protocol (docs/deploy/sources.md) and specify its name");
         }
         if (profile && reader.isSet(MirrorSetting.SOURCE_ADDRESS_MAP.key())) {
-            // It would lead logins to whoever a record names.
+            // An address map would send the profile's credentials to any host that a record names.
             reader.problem(
                     MirrorSetting.SOURCE_ADDRESS_MAP.key(),
                     MirrorSetting.SOURCE_ADDRESS_MAP.key() + " cannot be combined with " + PROFILE
@@ -80,7 +80,7 @@ public record SourceSettings(
         return named.contains(":") ? BOOTSTRAP : PROFILE;
     }
 
-    /** Returns the source that settings name, for operators; also of settings that cannot be used. */
+    /** Returns the source that settings name, for operators; even if the settings are unusable. */
     public static String name(Map<String, String> config) {
         return config.getOrDefault(PROFILE, config.getOrDefault(BOOTSTRAP, "-"));
     }
@@ -88,7 +88,7 @@ public record SourceSettings(
     /**
      * Splits and checks a list of host:port, and removes listener prefixes such as {@code PLAINTEXT://}.
      *
-     * @throws IllegalArgumentException naming the one that is wrong
+     * @throws IllegalArgumentException naming the invalid entry
      */
     public static List<String> endpoints(String text) {
         List<String> endpoints = new ArrayList<>();
@@ -103,8 +103,8 @@ public record SourceSettings(
     }
 
     /**
-     * Notes a problem if {@code bootstrap.servers} has a prefix such as {@code SSL://} while the connection is not encrypted:
-     * the operator expects TLS, and the prefix does not enable it.
+     * Records a problem if {@code bootstrap.servers} has a prefix such as {@code SSL://} while the connection is not encrypted: the
+     * operator expects TLS, and the prefix does not enable it.
      *
      * @param protocolKey the setting that enables TLS
      * @param protocol its value

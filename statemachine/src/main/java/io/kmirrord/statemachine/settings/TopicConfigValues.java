@@ -41,7 +41,7 @@ public final class TopicConfigValues {
                         .toList();
     }
 
-    /** Returns what is accepted if the value is something else. */
+    /** Returns the accepted form if the value is invalid. */
     private static Optional<String> expected(String key, String value) {
         if (key.endsWith(".ms")) {
             return unless(isLong(value), "a whole number of milliseconds" + inMilliseconds(value));

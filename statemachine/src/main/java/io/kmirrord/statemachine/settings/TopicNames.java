@@ -48,7 +48,7 @@ public record TopicNames(String sourcePrefix, String localPrefix, Set<String> ke
     /**
      * Checks a prefix.
      *
-     * @throws IllegalArgumentException naming it and what is accepted
+     * @throws IllegalArgumentException with the prefix and the accepted form
      */
     public static String prefix(String text) {
         if (!VALID.matcher(text).matches()) {

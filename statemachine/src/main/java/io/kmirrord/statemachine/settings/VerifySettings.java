@@ -5,13 +5,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Settings of comparing copies with the source while data flow. Immutable.
+ * Settings for comparing mirror partitions with the source during replication. Immutable.
  *
- * @param intervalMs age of the last comparison of a partition at which the next one begins by itself; 0: never
- * @param bytesPerSecond that a daemon reads from the source for it at most
+ * @param intervalMs age of a partition's last comparison at which the next one starts automatically; 0: never
+ * @param bytesPerSecond the maximum rate at which a daemon reads from the source for comparisons
  */
 public record VerifySettings(long intervalMs, long bytesPerSecond) {
-    /** Nothing is compared by itself. */
+    /** No comparison starts automatically. */
     public static final VerifySettings NEVER = new VerifySettings(0, 20_000_000);
 
     private static final long MINUTE_MS = 60_000;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Typed settings out of text, checked alike by whoever writes them and whoever reads them. Pure. */
+/** Typed settings parsed from text, with the same checks for writers and readers. Pure. */
 @NullMarked
 package io.kmirrord.statemachine.settings;
 

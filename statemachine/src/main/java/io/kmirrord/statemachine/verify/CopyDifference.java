@@ -4,17 +4,17 @@ package io.kmirrord.statemachine.verify;
 import io.kmirrord.statemachine.settings.Printable;
 
 /**
- * Offsets at which a replica does not hold what the source's leader holds. Immutable.
+ * Offsets at which a replica differs from the source's leader. Immutable.
  *
- * @param nodeId broker whose replica it is
- * @param first first offset concerned
- * @param last last offset concerned
+ * @param nodeId broker that hosts the replica
+ * @param first first affected offset
+ * @param last last affected offset
  * @param text what differs, a phrase
  * @param onSource whether the broker is a follower on the source
  * @param earlier whether an earlier pass found it, and this one did not compare it again
  */
 public record CopyDifference(int nodeId, long first, long last, String text, boolean onSource, boolean earlier) {
-    /** Texts may quote answers of another cluster: as they are read back, so that a result is the same then. */
+    /** Texts may quote another cluster's responses. They are normalized as on decoding, so that a stored result reads back equal. */
     public CopyDifference {
         text = Printable.line(text);
     }
@@ -59,7 +59,7 @@ public record CopyDifference(int nodeId, long first, long last, String text, boo
         return new CopyDifference(nodeId, first, offset, text, onSource, earlier);
     }
 
-    /** Returns whether another difference goes on where this one ends. */
+    /** Returns whether another difference starts where this one ends. */
     boolean continues(CopyDifference next) {
         return next.node() == node() && next.first() == last + 1 && next.text().equals(text);
     }

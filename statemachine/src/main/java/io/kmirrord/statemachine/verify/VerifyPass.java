@@ -7,20 +7,20 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One comparison of a partition's replicas with the source, from its log start to the end that it had when the comparison began;
- * under way or ended. Immutable.
+ * One comparison of a partition's replicas with the source, from its log start to the end that it had when the comparison began; in
+ * progress or finished. Immutable.
  *
  * @param generation of the mirror topic
- * @param sinceMs wall clock of the request for it, or of its begin if there was no request; identifies the pass
+ * @param sinceMs wall clock of the request for it, or of its start if there was no request; identifies the pass
  * @param from first offset compared, -1 before the first
  * @param to offset up to which everything was compared, exclusive; -1 before the first
  * @param end where the pass ends, exclusive; -1 before the first
  * @param bytes of batches that were read from the source
- * @param excused records that only one of source and replica has because of compaction, added over the replicas
+ * @param excused records that only one of source and replica has because of compaction, summed over the replicas
  * @param differing differences, listed or not
  * @param differences the first of them
- * @param problem why something was not compared, or is not yet; empty for nothing
- * @param endedMs wall clock, 0 while it is under way
+ * @param problem why something was not compared, or is not yet; empty if there is no problem
+ * @param endedMs wall clock, 0 while it is in progress
  * @param sourceOnly offsets of the source below the log start offset of a replica, which cannot be compared
  * @param keysTo the latest records were compared for the keys whose hash is below this, up to {@link #ALL_KEYS}
  * @param followUp whether a suspicion is unresolved; if the pass has ended, it is repeated without a request
@@ -40,7 +40,7 @@ public record VerifyPass(
         long sourceOnly,
         int keysTo,
         boolean followUp) {
-    /** So that the record stays small. */
+    /** Keeps the record small. */
     public static final int MOST_LISTED = 20;
     /** The end of the range of key hashes. */
     public static final int ALL_KEYS = 1 << 30;
@@ -55,7 +55,7 @@ public record VerifyPass(
         return new VerifyPass(generation, sinceMs, -1, -1, -1, 0, 0, 0, List.of(), "", 0, 0, 0, false);
     }
 
-    /** Returns whether everything was compared that it was to compare, without a difference. */
+    /** Returns whether the whole range was compared without a difference. */
     public boolean isEqual() {
         return endedMs > 0 && differing == 0 && problem.isEmpty() && !lacksKeys();
     }
@@ -80,7 +80,7 @@ public record VerifyPass(
         return changed(copy -> copy.followUp = needed);
     }
 
-    /** Returns the pass with its bounds: from the later of {@code start} and what is compared already to {@code last}. */
+    /** Returns the pass with its bounds: from the later of {@code start} and the offset already compared to {@code last}. */
     public VerifyPass within(long start, long last) {
         return changed(copy -> {
             copy.from = from < 0 ? start : from;
@@ -140,12 +140,12 @@ public record VerifyPass(
         return -1;
     }
 
-    /** Returns the pass with what keeps it from comparing; empty for nothing any more. */
+    /** Returns the pass with the problem that blocks it; an empty text clears the problem. */
     public VerifyPass hindered(String why) {
         return changed(copy -> copy.problem = why);
     }
 
-    /** Returns the pass at its end. */
+    /** Returns the finished pass. */
     public VerifyPass ended(long nowMs) {
         return changed(copy -> copy.endedMs = nowMs);
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Results of comparing copies with their source, batch by batch, as the daemons record them. Values only. */
+/** Results of comparing mirror partitions with their source, batch by batch, as the daemons record them. Values only. */
 @NullMarked
 package io.kmirrord.statemachine.verify;
 

@@ -23,7 +23,7 @@ public record ConfigDrift(Map<String, String> expected, List<Removal> removals) 
      * A config that is or was in effect on the destination.
      *
      * @param compacts it removes records by compaction, not by advancing the log start offset
-     * @param endedMs wall clock at which it was first seen repaired; 0 while it is in effect
+     * @param endedMs wall clock at which its repair was first seen; 0 while it is in effect
      */
     public record Removal(String key, String value, boolean compacts, long endedMs) {}
 }

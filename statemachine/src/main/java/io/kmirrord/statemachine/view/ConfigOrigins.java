@@ -5,20 +5,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the configs that belong to one cluster from those that both share, so that reversing a mirror changes neither cluster's
- * own (I16). Immutable.
+ * Distinguishes the configs that belong to one cluster from those that both share, so that reversing a mirror changes neither cluster's own
+ * (I16). Immutable.
  *
- * @param followsDefaults the topic gets the retention that the source topic inherits from its brokers, where the destination's
- *     default retains less. False in mirrors that an earlier release started
- * @param destinationOwn configs of the destination topic that the source topic does not set to that value. A reverse mirror reads
- *     them from here
+ * @param followsDefaults the topic gets the retention that the source topic inherits from its brokers, where the destination's default
+ *     retains less. False in mirrors that an earlier release started
+ * @param destinationOwn configs of the destination topic that the source topic does not set to that value. A reverse mirror reads them from
+ *     this record
  * @param reversal null unless the source has mirrored the topic from this cluster
  */
 public record ConfigOrigins(
         boolean followsDefaults,
         Map<String, String> destinationOwn,
         @Nullable Reversal reversal) {
-    /** Of the records of earlier releases. */
+    /** The value for records of earlier releases. */
     public static final ConfigOrigins NONE = new ConfigOrigins(false, Map.of(), null);
 
     public ConfigOrigins {

@@ -4,8 +4,8 @@ package io.kmirrord.statemachine.view;
 import java.util.Map;
 
 /**
- * A coordinator's account of its periodic work for one mirror. Ages are measured on its own monotonic clock, in
- * milliseconds. Immutable. Component names are those of the JSON.
+ * A coordinator's report on its periodic work for one mirror. Ages are measured on its own monotonic clock, in milliseconds. Immutable.
+ * Component names are those of the JSON.
  *
  * @param leaseAgeMs since this daemon became the coordinator
  * @param rounds by subject: {@link #DISCOVERY} and each sync
@@ -28,12 +28,12 @@ public record Coordinated(long leaseAgeMs, Map<String, Round> rounds, long point
         rounds = Map.copyOf(rounds);
     }
 
-    /** Creates the account of a mirror without a readiness report. */
+    /** Creates the report of a mirror without a readiness report. */
     public Coordinated(long leaseAgeMs, Map<String, Round> rounds, long pointAgeMs) {
         this(leaseAgeMs, rounds, pointAgeMs, ReadinessSummary.NONE);
     }
 
-    /** Creates the account of a mirror without a recovery point. */
+    /** Creates the report of a mirror without a recovery point. */
     public Coordinated(long leaseAgeMs, Map<String, Round> rounds) {
         this(leaseAgeMs, rounds, -1);
     }

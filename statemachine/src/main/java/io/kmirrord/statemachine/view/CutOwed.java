@@ -2,9 +2,9 @@
 package io.kmirrord.statemachine.view;
 
 /**
- * A group that was not clamped to a cut yet.
+ * A group that has not been clamped to a truncation yet.
  *
- * @param to lowest end that cuts left to the partition's log and that the group was not clamped to
- * @param seen the group's offset when it was last read after the cuts, -1 if it was not; another one is a later commit
+ * @param to lowest log end offset after the partition's truncations to which the group was not clamped
+ * @param seen the group's offset when it was last read after the truncations, -1 if it was not read; a different offset is a later commit
  */
 public record CutOwed(String group, int partition, long to, long seen) {}

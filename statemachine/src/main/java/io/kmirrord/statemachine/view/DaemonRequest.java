@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Request to daemons. The interfaces that extend it say to which. Immutable. Class and component names are those of the JSON. */
+/** Request to daemons. The interfaces that extend it specify the recipient. Immutable. Class and component names are those of the JSON. */
 public sealed interface DaemonRequest extends RecordValue {
     /** Wall clock time after which the request is ignored. */
     long expiresMs();
 
-    /** Request to the mirror's coordinator to start topics, or to say what that would do. */
+    /** Request to the mirror's coordinator to start topics, or to preview a start. */
     sealed interface TopicStart extends DaemonRequest {
         StartRequest start();
     }
@@ -30,7 +30,7 @@ public sealed interface DaemonRequest extends RecordValue {
         void serve(RecordKey.Request key, Coordinator coordinator);
     }
 
-    /** Request to the daemon beside one node. */
+    /** Request to the daemon of one node. */
     sealed interface NodeRequest extends DaemonRequest {
         int nodeId();
     }
@@ -39,12 +39,12 @@ public sealed interface DaemonRequest extends RecordValue {
      * Start topics of the mirror, its new patterns included. The response is a {@link StartOutcome}.
      *
      * @param includes topic names and RE2 patterns; empty: those that the mirror has
-     * @param excludes the same, stronger than {@code includes}
-     * @param generation of the topics that start, above all that were
-     * @param confirmedLoss how many records that were written here may be cut, in all topics together
+     * @param excludes in the same form; they take precedence over {@code includes}
+     * @param generation of the topics that start, above all earlier ones
+     * @param confirmedLoss how many records that were written on the destination may be truncated, in all topics together
      * @param fromMs first record of new topics: {@link #EARLIEST}, {@link #LATEST}, or the oldest since this wall clock
      * @param replaceEmpty whether another destination topic of the same name is deleted if it was never written to
-     * @param confirmConsumers whether partitions may be cut although groups with members consume them
+     * @param confirmConsumers whether partitions may be truncated although groups with members consume them
      */
     record StartRequest(
             List<String> includes,
@@ -58,7 +58,7 @@ public sealed interface DaemonRequest extends RecordValue {
             boolean replaceEmpty,
             boolean confirmConsumers)
             implements TopicStart {
-        /** All that the source has. */
+        /** All records that the source has. */
         public static final long EARLIEST = -2;
         /** Records that are written from now on, and those of open transactions. */
         public static final long LATEST = -1;
@@ -98,8 +98,8 @@ public sealed interface DaemonRequest extends RecordValue {
     }
 
     /**
-     * Say what a start would do, and change nothing. Not a StartRequest, as earlier releases would start the topics.
-     * The response is a {@link PreviewOutcome}.
+     * Preview a start, and change nothing. Not a StartRequest, as earlier releases would start the topics. The response is a
+     * {@link PreviewOutcome}.
      */
     record StartPreview(StartRequest start, long expiresMs) implements TopicStart {}
 
@@ -238,8 +238,8 @@ public sealed interface DaemonRequest extends RecordValue {
     }
 
     /**
-     * Request to discover new topics and partitions, and to sync groups, configs and ACLs, at once. The
-     * response is a {@link SyncOutcome}.
+     * Request to discover new topics and partitions, and to sync groups, configs and ACLs, immediately. The response is a
+     * {@link SyncOutcome}.
      */
     record SyncRequest(long expiresMs) implements CoordinatorRequest {
         @Override
@@ -249,9 +249,8 @@ public sealed interface DaemonRequest extends RecordValue {
     }
 
     /**
-     * Compare what the source has with what is here, and change nothing. The outcome's details are those of
-     * {@link io.kmirrord.statemachine.diff.DiffAnswer}; of one that is not done they hold
-     * {@code code}.
+     * Compare the source with the destination, and change nothing. The outcome's details are those of
+     * {@link io.kmirrord.statemachine.diff.DiffAnswer}; those of an outcome that is not done hold {@code code}.
      *
      * @param topics topic names and RE2 patterns; empty: all of the mirror
      * @param subjects names of {@link io.kmirrord.statemachine.diff.Subject}; those of a later release are possible
@@ -326,7 +325,7 @@ public sealed interface DaemonRequest extends RecordValue {
      * A {@link ConsistentFailover} with options that an earlier release would ignore. The details of both also have the
      * {@link RecoverySets} of a preview, and of a rejection that a search caused.
      *
-     * @param excludes topic names and RE2 patterns, stronger than {@code topics}
+     * @param excludes topic names and RE2 patterns, which take precedence over {@code topics}
      * @param confirmedOffsets the most offsets that a failover which needs a confirmation may truncate, or {@link #UNCONFIRMED}
      * @param offsetGap as in {@link io.kmirrord.statemachine.DesiredState}, or {@link #SAME_GAP}
      */
@@ -359,12 +358,12 @@ public sealed interface DaemonRequest extends RecordValue {
     }
 
     /**
-     * Try from the host of a node each request that a mirror will make to its source, and change nothing; also for a mirror
-     * that does not exist yet. The outcome is done if all of them succeed. Its details are a {@link CheckOutcome}.
+     * Test, from a node's host, each request that a mirror will send to its source, and change nothing; also for a mirror that does not
+     * exist yet. The outcome is done if all of them succeed. Its details are a {@link CheckOutcome}.
      *
      * @param config settings of the mirror
      * @param includes topic names and RE2 patterns to try; empty: none
-     * @param excludes the same, stronger
+     * @param excludes in the same form; they take precedence
      * @param start whether the daemon then previews a start
      */
     record CheckRequest(
@@ -384,11 +383,11 @@ public sealed interface DaemonRequest extends RecordValue {
     }
 
     /**
-     * Compare the replicas of partitions with the source, batch by batch; done by every daemon for the partitions that its broker
-     * leads. It has no outcome: each partition has a {@link Verification}. It ends when it is removed, or expires.
+     * Compare the replicas of partitions with the source, batch by batch; done by every daemon for the partitions that its broker leads. It
+     * has no outcome: each partition has a {@link Verification}. It ends when it is removed, or expires.
      *
-     * @param bytesPerSecond that a daemon may read from the source for it, above 0
-     * @param atMs wall clock; names the passes that are done for it
+     * @param bytesPerSecond the maximum rate at which a daemon reads from the source for it, above 0
+     * @param atMs wall clock; identifies the passes of this request
      */
     record VerifyRequest(List<String> topics, long bytesPerSecond, long atMs, long expiresMs) implements DaemonRequest {
         public VerifyRequest {
@@ -397,8 +396,8 @@ public sealed interface DaemonRequest extends RecordValue {
     }
 
     /**
-     * Delete files of salvages that lie beside a node, also for a mirror that was deleted. The
-     * outcome is done if none of them is left; its details are a {@link PruneOutcome}.
+     * Delete salvage files on a node's host, also for a mirror that was deleted. The outcome is done if none of them is left; its details
+     * are a {@link PruneOutcome}.
      */
     record SalvagePruneRequest(int nodeId, List<String> salvageIds, long expiresMs) implements NodeRequest {
         public SalvagePruneRequest {

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Defaults that depend on when a mirror was created, so that an upgrade changes no existing mirror. They are no settings, because
- * older daemons reject unknown ones, and {@code apply} removes those that its file lacks. Edition 0 is that of versions before
- * 0.4.0, which also reset the edition when they rewrite a definition. Pure.
+ * Defaults that depend on when a mirror was created, so that an upgrade changes no existing mirror. They are not settings, because older
+ * daemons reject unknown ones, and {@code apply} removes those that its file lacks. Edition 0 is that of versions before 0.4.0, which also
+ * reset the edition when they rewrite a definition. Pure.
  */
 public final class Editions {
     /** The edition of a new mirror. */

@@ -52,7 +52,7 @@ public record ObstacleLines(List<Line> lines, int omitted) {
                 left.omitted());
     }
 
-    /** Returns what a failed comparison left behind, whatever its code; its message if it lists nothing. */
+    /** Returns the items that a failed comparison found left behind, whatever its code; its message if it lists nothing. */
     public static List<String> leftBehind(RecordValue.Outcome outcome) {
         return outcome.details()
                 .getOrDefault(LEFT_BEHIND, outcome.message())

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param untested topics whose creation could not be validated
  * @param takenOver topics that the destination took over, and the source has not taken back; an earlier release does not report them
  * @param rejection the code with which the start would be rejected for lack of a confirmation; otherwise empty
- * @param retention empty unless new topics get another retention than expected
+ * @param retention empty unless new topics get a different retention than expected
  */
 public record PreviewOutcome(
         NameList refused,
@@ -21,7 +21,7 @@ public record PreviewOutcome(
         String rejection,
         String retention,
         StartEffects effects) {
-    /** Of a start that needs no request. */
+    /** The outcome of a start that needs no request. */
     public static final PreviewOutcome NONE = of(Map.of());
 
     /** Reads the stored form; accepts any details. */

@@ -20,7 +20,7 @@ public record PromotionOutcome(OptionalLong generation, NameList notes, Optional
     private static final String NOTES = "notes";
     private static final String TRANSACTIONAL_IDS = "transactionalIds";
 
-    /** Where an earlier mirrorctl looks for the notes, which it prints on one line. */
+    /** The key under which an earlier mirrorctl looks for the notes, which it prints on one line. */
     private static final String FORMER_NOTES = "skipped";
 
     private static final int MOST_FORMER_NOTES = 20;

@@ -4,7 +4,7 @@ package io.kmirrord.statemachine.view;
 import java.util.List;
 
 /**
- * The coordinator's last readiness report, as the words of its items. Immutable. Component names are those of the JSON.
+ * The coordinator's last readiness report, as the names of its items. Immutable. Component names are those of the JSON.
  *
  * @param evaluated false before the first report, without a running topic, and for earlier releases
  */

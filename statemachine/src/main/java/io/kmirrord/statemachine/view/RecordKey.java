@@ -4,7 +4,7 @@ package io.kmirrord.statemachine.view;
 import io.kmirrord.statemachine.PartitionId;
 import java.util.UUID;
 
-/** Key of a record of {@code __mirror_state}. One writer each. Immutable. */
+/** Key of a record of {@code __mirror_state}. Each key has one writer. Immutable. */
 public sealed interface RecordKey {
     /** Key of a record that belongs to a mirror. */
     sealed interface OfMirror extends RecordKey {
@@ -16,13 +16,13 @@ public sealed interface RecordKey {
         String topic();
     }
 
-    /** Says whose format a topic is in: the first record of partition 0. */
+    /** Identifies the topic's format: the first record of partition 0. */
     record Magic() implements RecordKey {}
 
     /**
      * A revision of a mirror's definition; the greatest (revision, operationId) wins.
      *
-     * @param operationId makes two operators who write the same revision two writers of two keys
+     * @param operationId gives two operators who write the same revision separate keys
      */
     record Mirror(String mirror, int revision, String operationId) implements OfMirror {}
 
@@ -30,7 +30,7 @@ public sealed interface RecordKey {
     record MirrorTopic(String mirror, String topic, long generation, int revision, String operationId)
             implements OfMirror {}
 
-    /** State of a partition under one leadership; its writer is the daemon beside that leader. */
+    /** State of a partition under one leadership; its writer is that leader's daemon. */
     record MirrorPartitionState(String mirror, UUID topicId, int partition, long generation, int leaderEpoch)
             implements OfMirror {
         public PartitionId id() {
@@ -38,10 +38,10 @@ public sealed interface RecordKey {
         }
     }
 
-    /** A request; written once, by who asks. */
+    /** A request; written once, by the requester. */
     record Request(String mirror, String requestId) implements OfMirror {}
 
-    /** Outcome of a request; written once, by who did it. A request that has one is done. */
+    /** Outcome of a request; written once, by the daemon that served it. A request that has one is done. */
     record RequestOutcome(String mirror, String requestId) implements OfMirror {}
 
     /** Operation of an operator; written once. */
@@ -50,36 +50,33 @@ public sealed interface RecordKey {
     /** Outcome of an operation; written once. */
     record OperationOutcome(String mirror, String operationId) implements OfMirror {}
 
-    /** Another topic, whose export was imported into this one; written by who imports. Lies in partition 0. */
+    /** Another topic, whose export was imported into this one; written by the importer. Stored in partition 0. */
     record RestoredFrom(UUID topicId) implements RecordKey {}
 
     /**
-     * Records that a cut removed, saved in a file on one host; its writer is the daemon of the node whose host holds it.
+     * Records that a truncation removed, saved in a file on one host; its writer is the daemon of the node whose host holds it.
      *
      * @param salvageId {@code <topic>-<partition>/<generation>-<leader epoch>-<step>}
      */
     record Salvage(String mirror, String salvageId) implements OfMirror {}
 
-    /** Origin of a topic at the source; its writer is the mirror's coordinator. */
+    /** Origin of a topic on the source; its writer is the mirror's coordinator. */
     record Lineage(String mirror, String topic) implements OfMirror {}
 
     /**
-     * Consumer group offsets of a topic were synced in this generation; its writer is the mirror's coordinator.
-     * Another that had them before writes nothing else under it.
+     * Consumer group offsets of a topic were synced in this generation; its writer is the mirror's coordinator. A former coordinator writes
+     * nothing different under this key.
      */
     record GroupSync(String mirror, String topic, long generation) implements OfTopic {}
 
-    /** The same of the start offsets of share groups. */
+    /** The same for the start offsets of share groups. */
     record ShareGroupSync(String mirror, String topic, long generation) implements OfTopic {}
 
-    /**
-     * Configs of a topic that were taken from the source in this generation; its writer is the mirror's
-     * coordinator.
-     */
+    /** Configs of a topic that were synced from the source in this generation; its writer is the mirror's coordinator. */
     record ConfigSync(String mirror, String topic, long generation) implements OfTopic {}
 
     /**
-     * ACLs of a resource pattern that a mirror added at the destination; its writer is the mirror's coordinator.
+     * ACLs of a resource pattern that a mirror added on the destination; its writer is the mirror's coordinator.
      *
      * @param sinceGeneration of the mirror's definition: a later mirror of the same name did not add them
      * @param resourceType as Kafka names it, such as TOPIC
@@ -92,13 +89,13 @@ public sealed interface RecordKey {
     /**
      * Parts of a mirror that the coordinator on a node does not sync.
      *
-     * @param subject of the sync, such as {@code groups}; each reports for itself
+     * @param subject of the sync, such as {@code groups}; each sync has its own report
      */
     record SyncReport(String mirror, String subject, int nodeId) implements OfMirror {}
 
     /**
-     * Comparison of a partition's replicas with the source; its writer is the daemon beside the leader. Of two that write at the
-     * same time, as when the leader changes, the later one wins.
+     * Comparison of a partition's replicas with the source; its writer is the leader's daemon. If two daemons write at the same time, as
+     * when the leader changes, the later one wins.
      */
     record Verification(String mirror, UUID topicId, int partition) implements OfMirror {
         public PartitionId id() {
@@ -112,7 +109,7 @@ public sealed interface RecordKey {
     /** Written by {@code end-drill} before it starts the topic. */
     record DrillEnd(String mirror, String topic) implements OfTopic {}
 
-    /** Of consumer groups or of share groups; written by the daemon of the partition's leader. */
+    /** The drill offsets of consumer groups or share groups; written by the daemon of the partition's leader. */
     record DrillOffsets(String mirror, String topic, int partition, boolean share) implements OfTopic {}
 
     /** The tombstone retention of a topic on the source, or on this cluster after a stop. Written by the coordinator. */
@@ -133,6 +130,6 @@ public sealed interface RecordKey {
     /** The replica order to restore; written by the daemon that changes it. It belongs to no mirror, and so outlasts a deleted one. */
     record ReplicaOrder(UUID topicId, int partition) implements RecordKey {}
 
-    /** Heartbeat of the daemon beside a node; its own writer. */
+    /** Heartbeat of a node's daemon, which is its only writer. */
     record Heartbeat(int nodeId) implements RecordKey {}
 }

@@ -5,7 +5,7 @@ import static java.util.Map.entry;
 
 import java.util.Map;
 
-/** Types of values by types of keys. */
+/** Maps key types to value types. */
 final class RecordTypes {
     private static final Map<Class<? extends RecordKey>, Class<? extends RecordValue>> VALUES = Map.ofEntries(
             entry(RecordKey.Magic.class, RecordValue.Magic.class),

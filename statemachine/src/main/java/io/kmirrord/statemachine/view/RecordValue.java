@@ -47,7 +47,7 @@ public sealed interface RecordValue
         }
     }
 
-    /** Of several values of one key the one with the highest revision wins. */
+    /** Among several values of one key, the highest revision wins. */
     sealed interface Revised extends RecordValue {
         long revision();
 
@@ -68,9 +68,9 @@ public sealed interface RecordValue
     /**
      * Definition of a mirror.
      *
-     * @param started patterns of {@code includes} that were started: only topics that match them start by themselves
+     * @param started patterns of {@code includes} that were started: only topics that match them start automatically
      * @param sinceGeneration desired states and states of an earlier generation belong to a deleted mirror of the same name
-     * @param deleted nothing of the mirror is visible any more
+     * @param deleted the mirror and its records are no longer visible
      * @param edition see {@link Editions}
      */
     record Mirror(
@@ -91,7 +91,7 @@ public sealed interface RecordValue
             started = List.copyOf(started);
         }
 
-        /** A mirror of which all was started, if anything was: the source's id is known since the first start. */
+        /** Creates a mirror with all patterns started if it was ever started; the source's id is known from the first start on. */
         public Mirror(
                 Map<String, String> config,
                 List<String> includes,
@@ -162,17 +162,17 @@ public sealed interface RecordValue
     }
 
     /**
-     * Records that a cut removed, with the place where they were saved; also the content of the manifest beside the file.
+     * Records that a truncation removed, with the location of their salvage; also the content of the manifest beside the file.
      *
      * @param topicId of the destination's topic at that time
-     * @param reason of the cut
+     * @param reason for the truncation
      * @param sourceClusterId null if it was not known
-     * @param fromOffset first offset that the cut removed
+     * @param fromOffset first offset that the truncation removed
      * @param endOffset offset after the last
-     * @param records in the batches, markers of transactions included
+     * @param records in the batches, transaction markers included
      * @param bytes of the file
      * @param crc32c of the whole file, 0 to 2^32 - 1
-     * @param nodeId beside which node it lies
+     * @param nodeId the node whose host stores the file
      * @param host of that node, for operators
      * @param path of the file on that host, absolute
      * @param atMs wall clock
@@ -200,8 +200,8 @@ public sealed interface RecordValue
     /**
      * Outcome of a request or an operation.
      *
-     * @param nodeId beside which node it was done, -1 if it was not a daemon
-     * @param details what else there is to say, such as a count of aborted transactions
+     * @param nodeId the node whose daemon executed it, -1 if it was not a daemon
+     * @param details additional information, such as a count of aborted transactions
      */
     record Outcome(boolean done, String message, int nodeId, long atMs, Map<String, String> details)
             implements RecordValue {
@@ -211,7 +211,7 @@ public sealed interface RecordValue
     }
 
     /**
-     * Operation of an operator. Claimed by the client, not proved: the broker's authorizer log proves.
+     * Operation of an operator. Reported by the client and not verified; the broker's authorizer log is authoritative.
      *
      * @param verb of mirrorctl
      * @param omittedTopics how many more topics it had than fit into the record
@@ -229,7 +229,7 @@ public sealed interface RecordValue
             topics = List.copyOf(topics);
         }
 
-        /** With all of its topics. */
+        /** Creates an operation with no omitted topics. */
         public Operation(
                 String verb, List<String> topics, String claimedBy, String host, String clientVersion, long atMs) {
             this(verb, topics, claimedBy, host, clientVersion, atMs, 0);
@@ -237,7 +237,7 @@ public sealed interface RecordValue
     }
 
     /**
-     * The topic of the key is continued by this one.
+     * This state topic continues the one that the key names.
      *
      * @param exportedMs wall clock of the export
      */
@@ -255,8 +255,8 @@ public sealed interface RecordValue
     }
 
     /**
-     * Mirrors by which the source has a topic, the source's own first; only where it has any. By it a cluster that mirrors
-     * from here finds out that it would close a ring (KIP-1279 section 17).
+     * The mirrors through which the source received a topic, the source's own first; written only if there are any. A cluster that mirrors
+     * from this one uses it to detect that it would create a loop (KIP-1279 section 17).
      */
     record Lineage(List<Hop> hops, long atMs) implements Dated {
         public Lineage {
@@ -265,17 +265,16 @@ public sealed interface RecordValue
     }
 
     /**
-     * Group offsets of partitions were synced in this generation: from now on they go back only where the source's do,
-     * where a cut has to be followed, or where nobody knows that the offset is the group's own. Written when it
-     * changes.
+     * Group offsets of partitions were synced in this generation: from now on they move backwards only if the source's do, if a truncation
+     * must be applied, or if the offset is not known to be the group's own. Written when it changes.
      *
-     * @param revision counts, from 1; of earlier releases, which had only the first two lists, the sum of their sizes
+     * @param revision a counter, from 1; in records of earlier releases, which had only the first two lists, the sum of their sizes
      * @param partitions that had a first round; only grows
-     * @param cutsFollowed ids of salvages whose cut groups were clamped to (hazards.md#stale-group-offsets), all but
-     *     those of {@code cutsOwed}; only grows
-     * @param cutsOwed who could not be clamped yet, in order: had members, was refused or could not be read
-     * @param ownPlaces groups that have offsets of their own here, in order: had members, or were further than the
-     *     source's, which had not gone back. A list as long as {@link #MOST_OWN_PLACES} stands for all groups
+     * @param cutsFollowed ids of salvages to whose truncation the groups were clamped (hazards.md#stale-group-offsets), except the groups
+     *     in {@code cutsOwed}; only grows
+     * @param cutsOwed groups that could not be clamped yet, in order: they had members, were rejected or could not be read
+     * @param ownPlaces groups that have their own offsets on the destination, in order: they had members, or were ahead of a source offset
+     *     that had not moved backwards. A list as long as {@link #MOST_OWN_PLACES} stands for all groups
      * @param groups origins of the offsets of synced groups, in order; an earlier release drops them when it writes
      */
     record GroupSync(
@@ -287,7 +286,7 @@ public sealed interface RecordValue
             List<SyncedGroup> groups,
             long atMs)
             implements Revised {
-        /** So that the record stays small. */
+        /** Keeps the record small. */
         public static final int MOST_OWN_PLACES = 1_000;
 
         /** Before anything was synced. */
@@ -303,12 +302,12 @@ public sealed interface RecordValue
     }
 
     /**
-     * Configs of a topic that were taken over in this generation. Written when it changes, before the configs are.
+     * Configs of a topic that were synced in this generation. Written when it changes, before the configs are.
      *
-     * @param revision counts, from 0 with the creation of the topic
-     * @param set by key, as it was taken over last: a key in it that the source no longer has goes here too
-     * @param shrinks by key, what the source has and this topic does not have yet, because less would be kept
-     * @param remoteStorage the topic has remote storage here, and some node does not support that
+     * @param revision a counter, from 0 with the creation of the topic
+     * @param set by key, as last synced: a key in it that the source no longer has is removed on the destination too
+     * @param shrinks by key, source values that are not applied yet, because they would reduce retention
+     * @param remoteStorage the topic has remote storage on the destination, and some node does not support that
      * @param origins which configs are a cluster's own
      * @param drift which configs are expected, and which others may have removed records
      */
@@ -352,7 +351,7 @@ public sealed interface RecordValue
     /**
      * The sorted ACLs of a resource pattern that the mirror added, and so may remove. Written before an addition, after a removal.
      *
-     * @param revision counts, from 1
+     * @param revision a counter, from 1
      * @param vanishedMs by principal, the wall clock since which the removal of its ACLs is delayed
      */
     record AclSync(long revision, List<Acl> acls, long atMs, Map<String, Long> vanishedMs) implements Revised {
@@ -365,8 +364,8 @@ public sealed interface RecordValue
     /**
      * Parts of a mirror that are not synced, with reasons. Written when it changes.
      *
-     * @param skipped of many some of each reason, in order
-     * @param counts all of them by reason
+     * @param skipped in order; if there are many, only some of each reason
+     * @param counts of all skipped items, by reason
      */
     record SyncReport(List<Skipped> skipped, Map<String, Integer> counts, long atMs) implements Dated {
         public SyncReport {
@@ -378,8 +377,8 @@ public sealed interface RecordValue
     /**
      * Comparisons of a partition with the source.
      *
-     * @param last the last one that ended, null if none did; {@code running}: the one under way
-     * @param fullMs begin of the last one that compared everything, wall clock; 0 if none did
+     * @param last the last one that ended, null if none did; {@code running}: the one in progress
+     * @param fullMs start of the last one that compared everything, wall clock; 0 if none did
      */
     record Verification(
             String topic,
@@ -387,7 +386,7 @@ public sealed interface RecordValue
             @Nullable VerifyPass running,
             long fullMs,
             long atMs) implements Dated {
-        /** Both, as far as they are there. */
+        /** Returns those of the two passes that exist. */
         public List<VerifyPass> passes() {
             return Stream.of(last, running).filter(Objects::nonNull).toList();
         }
@@ -396,10 +395,10 @@ public sealed interface RecordValue
     /**
      * Heartbeat.
      *
-     * @param beat counts; falls only after a tombstone, because it begins at the wall clock
+     * @param beat a counter; decreases only after a tombstone, because it starts at the wall clock
      * @param problem why the daemon does nothing, and what to do about it; empty if it acts
-     * @param allowedAddresses entries of {@link io.kmirrord.statemachine.settings.AllowedAddresses}; null if the daemon does not
-     *     report them. Only {@code mirrorctl} reads them: no daemon takes permissions from the state topic
+     * @param allowedAddresses entries of {@link io.kmirrord.statemachine.settings.AllowedAddresses}; null if the daemon does not report
+     *     them. Only {@code mirrorctl} reads them: no daemon takes permissions from the state topic
      * @param requests types of coordinator requests that the daemon serves; empty if its release does not report them
      * @param coordinated by mirror, for those that the daemon coordinates; empty if its release does not report them
      * @param forgotten topics that the daemon's broker leads and whose start the state topic has lost
@@ -433,7 +432,7 @@ public sealed interface RecordValue
             moved = List.copyOf(moved);
         }
 
-        /** Creates a heartbeat that reports nothing but the daemon's problem. */
+        /** Creates a heartbeat that reports only the daemon's problem. */
         public Heartbeat(
                 long beat, String host, String daemonVersion, boolean bridgeLinked, long atMs, String problem) {
             this(

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  */
 public enum RecoveryCause {
     NONE(""),
-    /** Of a coordinator of another release. */
+    /** The cause for a coordinator of another release. */
     UNKNOWN("the coordinator gave its reason only as text, which an administrator can read"),
     NOT_ENABLED("the mirror does not have consistent.failover=true"),
     BAD_SETTINGS("the mirror's settings or the request's patterns are invalid"),

@@ -28,7 +28,7 @@ public record RecoverySets(List<TopicSet> sets, int omitted, List<String> blocke
     private static final int MOST_GROUPS = 50;
     private static final String SET = "set.";
 
-    /** Apart from the set, all of whose further lines are groups to earlier releases. */
+    /** Stored separately from the set, because earlier releases read all further lines of a set as groups. */
     private static final String CAUSE = "cause.";
 
     /** The state of a set, most urgent first. */

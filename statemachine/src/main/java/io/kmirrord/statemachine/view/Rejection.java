@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The response to any request that a coordinator rejects. Immutable.
  *
  * @param code null if the daemon gave none; one of a later release is possible
- * @param facts the stored form of whatever explains the rejection, such as {@link StartEffects}
+ * @param facts the stored form of the facts that explain the rejection, such as {@link StartEffects}
  */
 public record Rejection(@Nullable String code, Map<String, String> facts) {
     private static final String CODE = "code";

@@ -7,10 +7,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of a {@link RecordValue.SyncReport}: something that is not synced. Immutable. Component names are those of the JSON.
+ * An entry of a {@link RecordValue.SyncReport}: an item that is not synced. Immutable. Component names are those of the JSON.
  *
  * @param kind such as {@code group}
- * @param name of it
+ * @param name of the item
  * @param reason one word
  * @param text for operators: what is wrong, and what to do
  * @param offsets that the source has of a topic which the destination lacks; null for other items, and if unknown
@@ -35,7 +35,7 @@ public record Skipped(
         return new Skipped("topic", name, reason, text, null, clauses);
     }
 
-    /** Names and reasons may be another cluster's: as they are read back, so that a report is the same then. */
+    /** Names and reasons may come from another cluster. They are normalized as on decoding, so that a stored report reads back equal. */
     public Skipped {
         name = Printable.line(name);
         text = Printable.line(text);
@@ -64,7 +64,7 @@ public record Skipped(
         String subject = kind + " '" + name + "'";
         String predicate =
                 text.startsWith(subject) ? text.substring(subject.length()).replaceFirst("^:? ", "") : text;
-        // A broker's rejection is quoted whole: its second sentence is no advice of ours.
+        // A broker's rejection is quoted in full: its second sentence is not kmirrord's advice.
         String[] parts = predicate.split("[;.] ", RefusalCode.NOT_CREATED.is(reason) ? 1 : 2);
         return new Clauses(parts[0], parts.length > 1 ? parts[1] : "");
     }

@@ -25,7 +25,7 @@ public enum SourceProbe {
     GROUPS("groups", "the mirror cannot list all of its groups on the source"),
     GROUP_OFFSETS("DESCRIBE on group ", "the mirror cannot read the offsets of a group on the source"),
     ACLS("ACLs", "the mirror cannot read the source's ACLs"),
-    /** Of a later release. */
+    /** A test of a later release. */
     OTHER("", "a test of the source failed");
 
     private final String label;
@@ -55,7 +55,7 @@ public enum SourceProbe {
         return cause;
     }
 
-    /** Returns the topics in a key of this test. Of many, a key has only the first. */
+    /** Returns the topics in a key of this test. If there are many, a key has only the first ones. */
     public List<String> topics(String key) {
         return ofTopics
                 ? List.of(key.substring(label.length())

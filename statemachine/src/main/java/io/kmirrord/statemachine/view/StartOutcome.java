@@ -12,7 +12,7 @@ import java.util.OptionalLong;
  * @param skipped topics that were already started
  * @param refused topics that cannot be mirrored
  * @param leftStopped topics that the destination has taken over
- * @param retention empty unless new topics get another retention than expected
+ * @param retention empty unless new topics get a different retention than expected
  */
 public record StartOutcome(
         OptionalLong generation,

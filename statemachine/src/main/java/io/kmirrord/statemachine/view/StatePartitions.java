@@ -7,14 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 
-/** Maps records to partitions of {@code __mirror_state}. Fixed for ever: test vectors hold it. */
+/** Maps records to partitions of {@code __mirror_state}. The mapping must never change; test vectors enforce that. */
 public final class StatePartitions {
     /** Number of partitions; never changed. */
     public static final int COUNT = 50;
 
     private StatePartitions() {}
 
-    /** Returns where the states of a mirror partition lie, all generations and leader epochs together. */
+    /** Returns the partition that stores a mirror partition's states, of all generations and leader epochs. */
     public static int of(PartitionId id) {
         byte[] name = id.mirror().getBytes(StandardCharsets.UTF_8);
         ByteBuffer bytes = ByteBuffer.allocate(name.length + 1 + 16 + 4);
@@ -25,7 +25,7 @@ public final class StatePartitions {
         return bucket(bytes.array());
     }
 
-    /** Returns where everything else of a mirror lies. Its leader coordinates the mirror. */
+    /** Returns the partition that stores all other records of a mirror. Its leader coordinates the mirror. */
     public static int of(String mirror) {
         return bucket(mirror.getBytes(StandardCharsets.UTF_8));
     }
@@ -35,7 +35,7 @@ public final class StatePartitions {
         return Set.copyOf(List.of(of(id), of(id.mirror())));
     }
 
-    /** Returns where a record lies. */
+    /** Returns the partition that stores a record. */
     public static int of(RecordKey key) {
         if (key instanceof RecordKey.MirrorPartitionState state) {
             return of(state.id());
@@ -46,7 +46,7 @@ public final class StatePartitions {
         if (key instanceof RecordKey.Heartbeat heartbeat) {
             return Math.floorMod(heartbeat.nodeId(), COUNT);
         }
-        // The others say something of the whole topic.
+        // The other keys describe the whole state topic.
         return key instanceof RecordKey.OfMirror it ? of(it.mirror()) : 0;
     }
 

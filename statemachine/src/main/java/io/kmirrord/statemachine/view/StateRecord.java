@@ -13,7 +13,7 @@ public record StateRecord(RecordKey key, @Nullable RecordValue value) {
     /**
      * Returns this.
      *
-     * @throws IllegalArgumentException if the value is not one for the key
+     * @throws IllegalArgumentException if the value does not match the key's type
      */
     public StateRecord checked() {
         if (value != null && !RecordTypes.of(key).isInstance(value)) {

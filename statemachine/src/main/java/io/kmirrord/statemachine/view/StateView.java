@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Present contents of {@code __mirror_state}. Confined to one thread.
+ * The current contents of {@code __mirror_state}. Confined to one thread.
  *
- * <p>A table of the newest value per key, and winners over keys as pure functions of it. The table is what compaction
- * keeps by its own contract: the last record of each key; a tombstone removes its key. Nothing is accepted or rejected by
- * what was seen before, so nothing depends on it (hazards.md#late-state-writes).
+ * <p>A table holds the newest value per key, and the winners among competing keys are pure functions of it. The table matches what
+ * compaction guarantees to keep: the last record of each key; a tombstone removes its key. No record is accepted or rejected based on
+ * earlier records, so the view does not depend on them (hazards.md#late-state-writes).
  */
 public final class StateView {
     private static final Comparator<RecordKey.MirrorPartitionState> BY_LEADERSHIP = Comparator.comparingLong(
@@ -47,9 +47,9 @@ public final class StateView {
     private final Map<String, NavigableMap<String, DesiredTopic>> newestTopics = new HashMap<>();
 
     /**
-     * Takes a record. Idempotent. Values of one key may come in any order, unless they are dated; its tombstone comes last.
+     * Applies a record. Idempotent. Values of one key may come in any order, unless they are dated; its tombstone comes last.
      *
-     * @throws IllegalArgumentException if the value is not one for the key
+     * @throws IllegalArgumentException if the value does not match the key's type
      */
     public void apply(StateRecord record) {
         RecordKey key = record.checked().key();
@@ -125,7 +125,7 @@ public final class StateView {
             return desired.state();
         }
 
-        /** Life of the mirror topic, see {@link DesiredState}. */
+        /** Returns the generation of the mirror topic, see {@link DesiredState}. */
         public long generation() {
             return desired.generation();
         }
@@ -155,7 +155,7 @@ public final class StateView {
                 .toList();
     }
 
-    /** Returns one entry of {@link #topics}, without going through the others. */
+    /** Returns one entry of {@link #topics}, without scanning the others. */
     public Optional<DesiredTopic> desiredTopic(String mirror, String topic) {
         return newestDesired(mirror, topic)
                 .map(entry -> new DesiredTopic(
@@ -261,7 +261,7 @@ public final class StateView {
                 : List.copyOf(states.headMap(states.lastKey()).keySet());
     }
 
-    /** Returns the requests of a mirror that nobody has done, expired ones left out. */
+    /** Returns a mirror's requests that have no outcome and have not expired. */
     public Map<RecordKey.Request, DaemonRequest> openRequests(String mirror, long nowMs) {
         boolean exists = mirror(mirror).isPresent();
         return open(DaemonRequest.class, nowMs, (key, request) -> exists && isOf(mirror, key));
@@ -332,7 +332,7 @@ public final class StateView {
         return heartbeats;
     }
 
-    /** Returns what was saved before cuts and lies on some host, of deleted mirrors too; by mirror and id in order. */
+    /** Returns the salvages that are stored on any host, including those of deleted mirrors; sorted by mirror and id. */
     public Map<RecordKey.Salvage, RecordValue.Salvage> salvages() {
         Map<RecordKey.Salvage, RecordValue.Salvage> found = new TreeMap<>(
                 Comparator.comparing(RecordKey.Salvage::mirror).thenComparing(RecordKey.Salvage::salvageId));
@@ -340,7 +340,7 @@ public final class StateView {
         return found;
     }
 
-    /** Returns where the source of a mirror has topics from, by topic; those that it has of its own are left out. */
+    /** Returns the lineage of each topic on a mirror's source; topics that originate on the source are omitted. */
     public Map<String, RecordValue.Lineage> lineages(String mirror) {
         Map<String, RecordValue.Lineage> found = new TreeMap<>();
         ofMirror(mirror, RecordKey.Lineage.class, RecordValue.Lineage.class)
@@ -348,27 +348,27 @@ public final class StateView {
         return found;
     }
 
-    /** Returns what is recorded of the sync of a mirror's group offsets, of all generations. */
+    /** Returns the records of the sync of a mirror's group offsets, of all generations. */
     public Map<RecordKey.GroupSync, RecordValue.GroupSync> groupSyncs(String mirror) {
         return ofMirror(mirror, RecordKey.GroupSync.class, RecordValue.GroupSync.class);
     }
 
-    /** Returns what is recorded of the sync of a mirror's share groups, of all generations. */
+    /** Returns the records of the sync of a mirror's share groups, of all generations. */
     public Map<RecordKey.ShareGroupSync, RecordValue.GroupSync> shareGroupSyncs(String mirror) {
         return ofMirror(mirror, RecordKey.ShareGroupSync.class, RecordValue.GroupSync.class);
     }
 
-    /** Returns what is recorded of the sync of a mirror's topic configs, of all generations. */
+    /** Returns the records of the sync of a mirror's topic configs, of all generations. */
     public Map<RecordKey.ConfigSync, RecordValue.ConfigSync> configSyncs(String mirror) {
         return ofMirror(mirror, RecordKey.ConfigSync.class, RecordValue.ConfigSync.class);
     }
 
-    /** Returns what is recorded of the ACLs that mirrors of a name added, of earlier mirrors of that name too. */
+    /** Returns the records of the ACLs that mirrors of a name added, of earlier mirrors of that name too. */
     public Map<RecordKey.AclSync, RecordValue.AclSync> aclSyncs(String mirror) {
         return ofMirror(mirror, RecordKey.AclSync.class, RecordValue.AclSync.class);
     }
 
-    /** Returns the reports about what a mirror does not sync, by subject, of all daemons that ever coordinated it. */
+    /** Returns the reports about the items that a mirror does not sync, by subject, of all daemons that ever coordinated it. */
     public Map<RecordKey.SyncReport, RecordValue.SyncReport> syncReports(String mirror) {
         return ofMirror(mirror, RecordKey.SyncReport.class, RecordValue.SyncReport.class);
     }
@@ -408,7 +408,7 @@ public final class StateView {
         return newest;
     }
 
-    /** Adds up what reports count, by reason. */
+    /** Sums the counts of reports, by reason. */
     public static Map<String, Integer> counts(Collection<RecordValue.SyncReport> reports) {
         Map<String, Integer> counts = new TreeMap<>();
         reports.forEach(
@@ -434,12 +434,12 @@ public final class StateView {
         return others.containsKey(new RecordKey.RequestOutcome(request.mirror(), request.requestId()));
     }
 
-    /** Returns what is recorded under a key that competes with no other. */
+    /** Returns the value of a key that competes with no other. */
     public Optional<RecordValue> get(RecordKey key) {
         return Optional.ofNullable(others.get(key));
     }
 
-    /** Returns every record that is still there, for export and comparison; in no particular order. */
+    /** Returns every live record, for export and comparison; in no particular order. */
     public List<StateRecord> records() {
         List<StateRecord> records = new ArrayList<>();
         others.forEach((key, value) -> records.add(new StateRecord(key, value)));

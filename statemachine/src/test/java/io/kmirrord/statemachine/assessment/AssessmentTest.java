@@ -44,7 +44,7 @@ final class AssessmentTest {
     }
 
     @Test
-    void aStoppedTopicThatWasDeletedIsNoFinding() {
+    void aStoppedTopicThatWasDeletedIsNotAFinding() {
         Local deleted = new Local(-1, "deleted on the destination", -1, -1, -1, 0);
         PartitionEvidence stopped = new PartitionEvidence(
                 "gone", 0, Desired.STOPPED, recorded(StateName.STOPPED), SourceEnd.UNKNOWN, deleted, -1, false);

@@ -23,12 +23,12 @@ final class FailedRoundTest {
     }
 
     @Test
-    void itDoesNotConcernTheFailbackOfStoppedTopics() {
+    void aFailedRoundDoesNotAffectTheFailbackOfStoppedTopics() {
         assertThat(findings(Move.FAILBACK, STOPPED)).containsExactly("REFUSED");
     }
 
     @Test
-    void itConcernsTheReverseMirrorAndARepeatedFailover() {
+    void aFailedRoundAffectsTheReverseMirrorAndARepeatedFailover() {
         assertThat(findings(Move.FAILBACK, Samples.caughtUp())).contains("ROUND_FAILED");
         assertThat(findings(Move.FAILOVER, STOPPED)).contains("ROUND_FAILED");
     }

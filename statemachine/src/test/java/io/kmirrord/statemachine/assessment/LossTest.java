@@ -47,7 +47,7 @@ final class LossTest {
     }
 
     @Test
-    void aPartitionThatHasNotStartedDoesNotCountWhatTheSourceDeleted() {
+    void aPartitionThatHasNotStartedIgnoresRecordsDeletedOnTheSource() {
         assertIs(
                 Loss.of(partition(Desired.MIRRORING, null, SourceEnd.live(900, 1_000, 1), 0)), Certainty.AT_LEAST, 100);
     }

@@ -26,7 +26,7 @@ final class DiffCodecTest {
     }
 
     @Test
-    void whatIsToldIsWhatIsRead() {
+    void anEncodedDiffIsDecodedUnchanged() {
         DiffAnswer answer = new DiffAnswer(
                 List.of(Subject.TOPICS, Subject.CONFIGS),
                 List.of(
@@ -82,7 +82,7 @@ final class DiffCodecTest {
     }
 
     @Test
-    void whatNeedsALookIsNeverLeftOutWhileSomethingElseIsTold() {
+    void unintendedDifferencesAreNeverOmittedInFavourOfOthers() {
         List<Difference> differences = new ArrayList<>();
         for (int number = 0; number < 600; number++) {
             differences.add(config("\"".repeat(32_000) + number, false));
@@ -96,7 +96,7 @@ final class DiffCodecTest {
     }
 
     @Test
-    void aLongTextIsCut() {
+    void aLongTextIsTruncated() {
         DiffAnswer answer = new DiffAnswer(
                 List.of(Subject.CONFIGS),
                 List.of(Difference.of(Subject.CONFIGS, "orders x", "9".repeat(40_000), "1", "", false)),
@@ -109,7 +109,7 @@ final class DiffCodecTest {
     }
 
     @Test
-    void whatALaterReleaseAddsIsIgnoredAndWhatIsNoAnswerIsNamed() {
+    void additionsOfALaterReleaseAreIgnoredAndMalformedLinesAreReported() {
         Map<String, String> details = new HashMap<>(Map.of(
                 "subjects",
                 "topics,vows",

@@ -54,7 +54,7 @@ final class RecordRulesTest {
     }
 
     @Test
-    void anAbsentValueOfAKeyIsRefused() {
+    void aNullKeyComponentIsRejected() {
         assertThat(refusal(
                         "{\"type\":\"Mirror\",\"v\":1,\"mirror\":\"x\",\"revision\":1,\"operationId\":null}", MIRROR))
                 .isEqualTo("operationId is null; accepted: a value");
@@ -70,12 +70,12 @@ final class RecordRulesTest {
 
     @ParameterizedTest
     @CsvSource({"../../pwned", "a;b", "..", "''", "a/b", "a b", "a\\nb", "a\\u001b[2Jb"})
-    void aMirrorsNameThatLeadsElsewhereIsRefused(String name) {
+    void aMirrorNameWithPathTraversalIsRejected(String name) {
         assertThat(decode(mirrorKey("\"" + name + "\""), MIRROR)).isInstanceOf(Unreadable.class);
     }
 
     @Test
-    void namesOfTopicsAndSalvagesAreCheckedInsideOfValuesToo() {
+    void topicAndSalvageNamesAreAlsoCheckedInsideValues() {
         RecordValue.Salvage salvage = new RecordValue.Salvage(
                 "../x",
                 new UUID(1, 2),
@@ -105,7 +105,7 @@ final class RecordRulesTest {
     }
 
     @Test
-    void aKeyThatIsWrittenOtherwiseIsRefused() {
+    void aKeyInANonCanonicalEncodingIsRejected() {
         String spaced = mirrorKey("\"west\"").replace(",\"revision\"", ", \"revision\"");
         assertThat(refusal(spaced, MIRROR)).contains("not in kmirrord's canonical form");
         assertThat(refusal(mirrorKey("\"west\"").replace("}", ",\"more\":1}"), MIRROR))
@@ -113,7 +113,7 @@ final class RecordRulesTest {
     }
 
     @Test
-    void aNumberThatOnlyGrowsLeavesRoomForTheNext() {
+    void aMonotonicNumberLeavesRoomForTheNext() {
         assertThat(decode(beat(Long.MAX_VALUE))).isInstanceOf(Unreadable.class);
         assertThat(decode(beat(NOW + DAY + 1)).toString()).contains("check the clock of the host");
         assertThat(decode(beat(NOW + DAY))).isInstanceOf(Known.class);
@@ -145,7 +145,7 @@ final class RecordRulesTest {
     }
 
     @Test
-    void textsComeOutPrintable() {
+    void decodedTextsArePrintable() {
         RecordValue.Heartbeat forged =
                 new RecordValue.Heartbeat(1, "h\n2026-10-01 ERROR gone", "\u001b[2J", true, 5, "\u202egnorw");
         Known read = (Known) decode(new StateRecord(new RecordKey.Heartbeat(4), forged));
@@ -160,16 +160,16 @@ final class RecordRulesTest {
     }
 
     @Test
-    void aWriterRefusesWhatNoReaderTakes() {
+    void aWriterRejectsRecordsThatReadersWouldReject() {
         StateRecord record = new StateRecord(new RecordKey.Request("a;b", "r"), new DaemonRequest.SyncRequest(1));
         assertThatThrownBy(() -> StateCodec.checked(record))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("mirror is 'a;b'; accepted: a mirror's name");
     }
 
-    /** The annotations are on the class path of tests alone. */
+    /** The annotations are only on the test class path. */
     @Test
-    void whatMayBeNullIsWhatTheCodeSays() {
+    void theNullableFieldsMatchTheAnnotations() {
         Set<Class<?>> seen = new HashSet<>();
         visit(RecordKey.class, seen);
         visit(RecordValue.class, seen);

@@ -342,7 +342,7 @@ final class StateCodecTest {
     }
 
     @Test
-    void everyTypeIsWrittenAsTheGoldenFileSays() throws IOException {
+    void everyTypeIsWrittenAsInTheGoldenFile() throws IOException {
         List<String> lines = everyType().stream().map(this::line).toList();
         if (Boolean.getBoolean("golden.update")) {
             Files.createDirectories(GOLDEN.getParent());
@@ -374,7 +374,7 @@ final class StateCodecTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TopicRequest", "FenceRequest", "EpochRequest", "ProducerIdRequest"})
-    void aRequestThatNobodyCarriesOutAnyMoreIsReadSoThatItCanBeClearedAway(String type) {
+    void anObsoleteRequestIsReadSoThatItCanBeDeleted(String type) {
         byte[] key = codec.encode(new RecordKey.Request("west", "1.5.7"));
         String value = "{\"type\":\"" + type + "\",\"v\":1,\"topic\":\"orders\",\"expiresMs\":9000}";
         assertThat(codec.decode(key, value.getBytes(StandardCharsets.UTF_8)))
@@ -414,7 +414,7 @@ final class StateCodecTest {
     }
 
     @Test
-    void aStateWithoutWhatMemoryLearnedLaterIsRead() throws IOException {
+    void aStateWithoutTheLaterMemoryFieldsIsRead() throws IOException {
         String line = Files.readAllLines(GOLDEN).get(4);
         int split = line.indexOf("} ") + 1;
         String value = line.substring(split + 1);
@@ -427,7 +427,7 @@ final class StateCodecTest {
     }
 
     @Test
-    void aGroupSyncWithoutWhatIsNewerIsReadAndOlderThanWhatFollows() {
+    void aGroupSyncWithoutTheNewerFieldsIsReadAndOrderedBeforeLaterOnes() {
         String key = "{\"type\":\"GroupSync\",\"v\":1,\"mirror\":\"west\",\"topic\":\"orders\",\"generation\":17}";
         String older = "{\"type\":\"GroupSync\",\"v\":1,\"partitions\":[0,1],"
                 + "\"cutsFollowed\":[\"orders-0/17-12-7\"],\"atMs\":2600}";
@@ -437,9 +437,9 @@ final class StateCodecTest {
                 .isEqualTo(new Known(new StateRecord(new RecordKey.GroupSync("west", "orders", 17), read)));
     }
 
-    /** Such a mirror followed all of its patterns, and goes on with that; one that was never started follows none. */
+    /** Such a mirror followed all of its patterns, and continues to; one that was never started follows none. */
     @Test
-    void aMirrorOfAnEarlierReleaseFollowsWhatItFollowed() throws IOException {
+    void aMirrorOfAnEarlierReleaseKeepsFollowingItsPatterns() throws IOException {
         String line = Files.readAllLines(GOLDEN).get(1);
         int split = line.indexOf("} ") + 1;
         String older = line.substring(split + 1).replace(",\"started\":[\"orders.*\"]", "");
@@ -459,7 +459,7 @@ final class StateCodecTest {
     }
 
     @Test
-    void whatCannotBeReadIsNamedAndNeverThrows() {
+    void anUnreadableRecordIsReportedAndNeverThrows() {
         String key = "{\"type\":\"Heartbeat\",\"v\":1,\"nodeId\":4}";
         assertThat(cause("{\"type\":\"Shadow\",\"v\":1}", "{}")).isEqualTo(Cause.UNKNOWN_TYPE);
         assertThat(cause(key, "{\"type\":\"Heartbeat\",\"v\":2}")).isEqualTo(Cause.UNKNOWN_VERSION);

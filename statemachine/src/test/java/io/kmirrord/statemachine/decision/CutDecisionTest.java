@@ -26,13 +26,13 @@ final class CutDecisionTest {
     }
 
     @Test
-    void nothingIsCutAtTheEnd() {
+    void nothingIsTruncatedAtTheLogEnd() {
         assertThat(CutDecision.decide(log, 80, 0, NONE)).isEqualTo(new CutDecision.Nothing());
         assertThat(CutDecision.decide(log, 90, 0, NONE)).isEqualTo(new CutDecision.Nothing());
     }
 
     @Test
-    void aCutRemembersTheHighestEpochItRemoves() {
+    void aTruncationRecordsTheHighestEpochItRemoves() {
         assertThat(CutDecision.decide(log, 60, 0, NONE)).isEqualTo(new Cut(new PlannedCut(60, false, 3, -1)));
     }
 
@@ -53,12 +53,12 @@ final class CutDecisionTest {
     }
 
     @Test
-    void aCutAtOrBelowTheLogStartIsARestartWhereTheSourceBegins() {
+    void aTruncationAtOrBelowTheLogStartRestartsAtTheSourcesLogStart() {
         assertThat(CutDecision.decide(log, 10, 25, OVERWRITE)).isEqualTo(new Cut(new PlannedCut(25, true, 3, -1)));
     }
 
     @Test
-    void aCutThatACleanerPassedIsAFullCopy() {
+    void aTruncationBelowACleanerCheckpointReplicatesFromScratch() {
         CutDecision decision = CutDecision.decide(log(true, 61), 60, 0, OVERWRITE);
         assertThat(decision).isEqualTo(new Cut(new PlannedCut(0, true, 3, -1)));
         assertThat(refusal(CutDecision.decide(log(true, 61), 60, 0, NONE))).isEqualTo(FailureCode.CUT_TO_EMPTY);
@@ -68,13 +68,13 @@ final class CutDecisionTest {
     }
 
     @Test
-    void theSourcesLossNeverEmptiesTheCopyWhateverWasAgreed() {
+    void dataLossOnTheSourceNeverEmptiesTheLogEvenWithConsent() {
         assertThat(refusal(CutDecision.decide(log, 0, 0, RECOVERY))).isEqualTo(FailureCode.SOURCE_LOST_DATA);
         assertThat(refusal(CutDecision.decide(log(true, 70), 60, 0, RECOVERY))).isEqualTo(FailureCode.SOURCE_LOST_DATA);
     }
 
     @Test
-    void limitsHoldForRecordsAndBytesUnlessConfirmed() {
+    void recordAndByteLimitsApplyUnlessConfirmed() {
         CutLimits limits = new CutLimits(20, 1_000);
         PlannedCut cut = new PlannedCut(60, false, 3, -1);
         assertThat(CutDecision.overLimit(log, cut, 1_000, 0, limits, NONE)).isNull();
@@ -91,13 +91,13 @@ final class CutDecisionTest {
     }
 
     @Test
-    void allReplicasCountUnlessWhatFollowsHasAHigherEpoch() {
+    void allReplicasCountUnlessTheNextBatchHasAHigherEpoch() {
         assertThat(new PlannedCut(60, false, 3, 3).needsAllReplicas()).isTrue();
         assertThat(new PlannedCut(60, false, 3, 4).needsAllReplicas()).isFalse();
     }
 
     @Test
-    void aFullCopyOfAnEmptyLogIsNothing() {
+    void replicatingAnEmptyLogFromScratchTruncatesNothing() {
         LocalLog empty = new LocalLog(5, 5, 5, List.of(), true, true, List.of());
         assertThat(CutDecision.fullCopy(empty, 0, NONE)).isEqualTo(new CutDecision.Nothing());
         assertThat(refusal(CutDecision.fullCopy(log, 0, NONE))).isEqualTo(FailureCode.CUT_TO_EMPTY);

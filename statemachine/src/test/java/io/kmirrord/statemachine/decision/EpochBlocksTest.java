@@ -29,7 +29,7 @@ final class EpochBlocksTest {
     }
 
     @Test
-    void aFarEpochTakesSeveralRaisesAndNoneIsLongerThanTheBridgeAccepts() throws EpochLimitException {
+    void aDistantEpochTakesSeveralRaisesWithinTheBridgesLimit() throws EpochLimitException {
         int far = 5 * EpochBlocks.BLOCK;
         int dle = 3;
         int raises = 0;
@@ -52,7 +52,7 @@ final class EpochBlocksTest {
     }
 
     @Test
-    void whateverEpochASourceHasItsMirrorCanBeStopped() throws EpochLimitException {
+    void aMirrorCanBeStoppedAtAnySourceEpoch() throws EpochLimitException {
         int highest = EpochBlocks.MAX_MIRRORED - EpochBlocks.RAISE_BY;
         int dle = EpochBlocks.nextRaise(highest, highest);
         assertThat(dle).isEqualTo(EpochBlocks.MAX_MIRRORED);

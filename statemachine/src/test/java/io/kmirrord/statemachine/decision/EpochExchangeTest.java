@@ -14,7 +14,7 @@ final class EpochExchangeTest {
         return new LocalLog(start, leo, leo, List.of(epochs), false, false, List.of());
     }
 
-    /** What a leader with this log answers: as Kafka's leader-epoch cache does. */
+    /** Returns the response of a leader with this log, as Kafka's leader-epoch cache computes it. */
     private static EpochStart ask(LocalLog source, int epoch) {
         int floor = -1;
         for (EpochStart entry : source.epochs()) {
@@ -39,7 +39,7 @@ final class EpochExchangeTest {
     }
 
     @Test
-    void uncleanElectionsToAndFroEndAtTheTruePrefix() {
+    void alternatingUncleanElectionsEndAtTheTrueCommonPrefix() {
         LocalLog source = log(0, 120, new EpochStart(5, 0), new EpochStart(8, 100));
         LocalLog copy = log(0, 60, new EpochStart(5, 0), new EpochStart(6, 50));
         assertThat(agree(copy, source, 60)).isEqualTo(50);
@@ -54,20 +54,20 @@ final class EpochExchangeTest {
     }
 
     @Test
-    void aSourceWithLowerEpochsAloneHasNothingOfTheHigherOnes() {
+    void aSourceWithOnlyLowerEpochsSharesNoRecordsOfHigherOnes() {
         LocalLog copy = log(10, 80, new EpochStart(5, 10), new EpochStart(6, 40));
         assertThat(agree(copy, log(0, 50, new EpochStart(5, 0)), 80)).isEqualTo(40);
         assertThat(agree(copy, log(0, 0), 80)).isEqualTo(10);
     }
 
     @Test
-    void whatRetentionRemovedAtTheSourceIsNoDifference() {
+    void recordsRemovedByRetentionOnTheSourceAreNotADifference() {
         LocalLog source = log(500, 600, new EpochStart(30, 500));
         assertThat(agree(log(10, 80, new EpochStart(5, 10)), source, 80)).isEqualTo(80);
     }
 
     @Test
-    void anEmptyLogAgreesAtOnce() {
+    void anEmptyLogAgreesImmediately() {
         assertThat(EpochExchange.begin(log(7, 7), 100)).isEqualTo(new EpochExchange.Agreed(7));
     }
 

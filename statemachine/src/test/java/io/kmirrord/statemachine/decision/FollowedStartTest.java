@@ -18,7 +18,7 @@ final class FollowedStartTest {
     private long settingSinceMs;
     private long delayMs = DAY;
 
-    /** The source begins here now, and ends where the copy does. */
+    /** The source now starts at this offset, and ends where the mirror partition does. */
     private void check(long sourceStart, long nowMs) {
         followed = followed.next(
                 new FollowedStart.Logs(copyStart, copyEnd, sourceStart, copyEnd), settingSinceMs, delayMs, nowMs);
@@ -37,27 +37,27 @@ final class FollowedStartTest {
         "0, 1000, 501, 1000, true",
         "0, 1000, 500, 1000, false",
         "0, 1000, 10, 1000, false", // a few records
-        "0, 1000, 900, 5000, false", // a copy that is behind: it will hold more than now
+        "0, 1000, 900, 5000, false", // a lagging partition: it will hold more than it does now
         "0, 1000, 3000, 5000, false", // an outage longer than retention: the source holds as much as ever
         "0, 1000, 3000, 3010, true", // a gap, and nothing left
-        "400, 1000, 300, 1000, false", // the copy begins later
-        "5, 5, 9, 9, false" // an empty copy
+        "400, 1000, 300, 1000, false", // the mirror partition starts later
+        "5, 5, 9, 9, false" // an empty mirror partition
     })
-    void logsShrinkWhereTheSourceKeepsLessThanHalf(
+    void logsShrinkIfTheSourceRetainsLessThanHalf(
             long ownStart, long ownEnd, long sourceStart, long sourceEnd, boolean shrink) {
         assertThat(new FollowedStart.Logs(ownStart, ownEnd, sourceStart, sourceEnd).shrink())
                 .isEqualTo(shrink);
     }
 
     @Test
-    void smallDeletionsAreFollowedAtOnce() {
+    void smallDeletionsAreFollowedImmediately() {
         check(10, NOW);
         assertThat(followed.mayStartAt()).isEqualTo(10);
         assertThat(followed.heldSinceMs()).isZero();
     }
 
     @Test
-    void aLargeOneWaitsForTheDelay() {
+    void aLargeDeletionWaitsForTheDelay() {
         check(900, NOW);
         heldSince(NOW);
         check(900, NOW + DAY - 1);
@@ -67,7 +67,7 @@ final class FollowedStartTest {
     }
 
     @Test
-    void aSecondMistakeWaitsAsLongAgainAlsoIfTheTopicHasGrownMeanwhile() {
+    void aSecondLargeDeletionIsDelayedAgainEvenIfTheTopicHasGrown() {
         check(600, NOW);
         copyEnd = 1400;
         check(1400, NOW + 23 * HOUR);
@@ -80,9 +80,9 @@ final class FollowedStartTest {
         assertThat(followed.mayStartAt()).isEqualTo(1400);
     }
 
-    /** What was written there since does not make the mistake small. */
+    /** Records written on the source since then do not make the deletion count as small. */
     @Test
-    void aSecondMistakeDuringAnOutageWaitsAsLongAgain() {
+    void aSecondLargeDeletionDuringAnOutageIsDelayedAgain() {
         check(1000, NOW);
         copyEnd = 2000;
         check(1000, NOW + 10 * HOUR);
@@ -91,7 +91,7 @@ final class FollowedStartTest {
     }
 
     @Test
-    void smallDeletionsOfTheDelayAreDueWithIt() {
+    void smallDeletionsDuringTheDelayAreDueAtItsEnd() {
         check(900, NOW);
         for (int hour = 1; hour < 24; hour++) {
             copyEnd += 10;
@@ -102,9 +102,9 @@ final class FollowedStartTest {
         assertThat(followed.mayStartAt()).isEqualTo(1130);
     }
 
-    /** Whoever leads next does not know by which steps the source removed it. */
+    /** The next leader does not know in which steps the source deleted the records. */
     @Test
-    void theNextLeaderFollowsOnlyWhatWasHeldBackWhenItWasRecorded() {
+    void theNextLeaderFollowsOnlyTheDeletionsThatWereRecordedAsDelayed() {
         followed = FollowedStart.recorded(NOW, 900);
         check(910, NOW + DAY);
         assertThat(followed.mayStartAt()).isEqualTo(900);
@@ -115,15 +115,15 @@ final class FollowedStartTest {
         assertThat(followed.mayStartAt()).as("by an earlier release").isEqualTo(950);
     }
 
-    /** Retention of 4 days in place of 7 deletes less than half, and is as much a mistake. */
+    /** Retention of 4 days in place of 7 deletes less than half, but is equally a mistake. */
     @Test
-    void aSettingThatWaitsHoldsBackWhatItDeletes() {
+    void aPendingRetentionConfigDelaysItsDeletions() {
         settingSinceMs = NOW - 1;
         check(10, NOW);
         heldSince(NOW);
         settingSinceMs = 0;
         check(10, NOW + 5);
-        heldSince(NOW); // The setting was taken back, what it deleted is gone there.
+        heldSince(NOW); // The config was reverted, but the records that it deleted are still missing on the source.
 
         followed = FollowedStart.LEVEL;
         settingSinceMs = NOW - DAY;
@@ -135,7 +135,7 @@ final class FollowedStartTest {
     void theMirrorsSettingsDecide() {
         check(900, NOW);
         delayMs = Long.MAX_VALUE; // on.source.shrink=keep
-        copyStart = 950; // by retention here
+        copyStart = 950; // by retention on the destination
         check(990, NOW + 9 * DAY);
         heldSince(NOW);
         delayMs = 0; // apply

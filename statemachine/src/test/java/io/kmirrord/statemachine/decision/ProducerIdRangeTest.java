@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 final class ProducerIdRangeTest {
     private static final long SLOT = 1L << ProducerIdRange.SLOT_BITS;
-    /** Above it the bridge refuses. */
+    /** The bridge rejects higher ids. */
     private static final long LIMIT = 1L << 62;
 
     /** Two ids of one slot, the first lower. */
@@ -36,7 +36,7 @@ final class ProducerIdRangeTest {
         }
     }
 
-    /** Raises until it is kept, as the daemon does. */
+    /** Raises the id until it is kept, as the daemon does. */
     private static long reserve(ProducerIdRange range, long present) {
         long next = present;
         for (int step = 0; step < 4; step++) {
@@ -55,7 +55,7 @@ final class ProducerIdRangeTest {
     }
 
     @Test
-    void aSlotIsThatOfTheHashForEver() {
+    void theSlotOfAClusterIdNeverChanges() {
         // SHA-256 of the id begins 867c36148a469de4. Every cluster that was ever a destination has such a number on
         // disk.
         assertThat(ProducerIdRange.slotOf("MkU3OEVBNTcwNTJENDM2Qk")).isEqualTo(3534209);
@@ -63,7 +63,7 @@ final class ProducerIdRangeTest {
     }
 
     @Test
-    void everySlotIsAboveWhereClustersBeginAndBelowTheLimit() {
+    void everySlotIsAboveSlotZeroAndBelowTheLimit() {
         SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i < 20_000; i++) {
             int slot = ProducerIdRange.slotOf(Long.toString(random.nextLong()));
@@ -82,7 +82,7 @@ final class ProducerIdRangeTest {
     }
 
     @Test
-    void whatWasReservedIsKept() {
+    void aReservedIdIsKept() {
         ProducerIdRange range = ProducerIdRange.of("here", "there");
         assertThat(range.judge(range.base())).isEqualTo(new Keep(range.base()));
         assertThat(range.judge(range.base() + 123_000)).isEqualTo(new Keep(range.base()));
@@ -118,7 +118,7 @@ final class ProducerIdRangeTest {
     }
 
     @Test
-    void aRaiseLeadsToWhatIsKeptAndReservingAgainChangesNothing() {
+    void aRaisedIdIsKeptAndReservingAgainChangesNothing() {
         SplittableRandom random = new SplittableRandom(7);
         for (int i = 0; i < 20_000; i++) {
             ProducerIdRange range = random.nextInt(4) == 0

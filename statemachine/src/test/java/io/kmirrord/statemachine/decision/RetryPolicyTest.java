@@ -19,20 +19,20 @@ final class RetryPolicyTest {
     }
 
     @Test
-    void jitterMovesItBothWays() {
+    void jitterMovesTheDelayBothWays() {
         assertThat(policy.delayMs(1, 0)).isEqualTo(800);
         assertThat(policy.delayMs(1, 0.999_999)).isEqualTo(1_200);
     }
 
     @Test
-    void attemptsEnd() {
+    void attemptsAreLimited() {
         assertThat(policy.allows(5)).isTrue();
         assertThat(policy.allows(6)).isFalse();
         assertThat(new RetryPolicy(1, 1, 0, 0).allows(1)).isFalse();
     }
 
     @Test
-    void badSettingsAreNamed() {
+    void invalidSettingsAreReportedByName() {
         assertThatThrownBy(() -> new RetryPolicy(0, 1, 1, 0)).hasMessageContaining("initial 0 ms");
         assertThatThrownBy(() -> new RetryPolicy(1, 1, 1, 1.5)).hasMessageContaining("jitter 1.5");
     }

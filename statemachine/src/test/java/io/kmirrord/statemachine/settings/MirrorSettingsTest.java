@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class MirrorSettingsTest {
 
     @Test
-    void theDefaultsNeedABootstrapServerAlone() throws SettingsException {
+    void onlyABootstrapServerIsRequired() throws SettingsException {
         MirrorSettings settings = MirrorSettings.parse(Map.of("source.bootstrap.servers", "a:9092, [::1]:9093"));
         assertThat(settings.source().bootstrap()).containsExactly("a:9092", "[::1]:9093");
         assertThat(settings.onGap()).isEqualTo(OnGap.CONTINUE);
@@ -31,7 +31,7 @@ final class MirrorSettingsTest {
     }
 
     @Test
-    void copiesAreComparedAtIntervalsOnlyIfAsked() throws SettingsException {
+    void periodicVerificationRunsOnlyIfConfigured() throws SettingsException {
         Map<String, String> values = new HashMap<>(Map.of("source.profile", "west"));
         assertThat(MirrorSettings.parse(values).verify()).isEqualTo(VerifySettings.NEVER);
         values.putAll(Map.of("verify.interval", "7d", "verify.bytes.per.second", "1000"));
@@ -61,7 +61,7 @@ final class MirrorSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"..", ".", "a/b", "../west", "a\\b", "a b", "wëst", "a\nb", "a\u0000b"})
-    void aProfileIsNoPath(String name) {
+    void aProfileNameCannotBeAPath(String name) {
         assertThat(problems(Map.of("source.profile", name)))
                 .singleElement()
                 .asString()
@@ -82,7 +82,7 @@ final class MirrorSettingsTest {
     }
 
     @Test
-    void configsAreTheSourcesUnlessExcludedAndTheMirrorsWhereItSaysSo() throws SettingsException {
+    void configsAreSyncedFromTheSourceUnlessExcludedOrOverridden() throws SettingsException {
         ConfigSettings configs = MirrorSettings.parse(Map.of(
                         "source.bootstrap.servers", "a:9092",
                         "topic.properties.exclude", "segment.bytes, flush.ms",
@@ -103,7 +103,7 @@ final class MirrorSettingsTest {
     }
 
     @Test
-    void everyProblemIsNamedWithWhatIsAccepted() {
+    void everyProblemIsReportedWithTheAcceptedValues() {
         List<String> problems = catchThrowableOfType(
                         SettingsException.class,
                         () -> MirrorSettings.parse(Map.of(
@@ -141,7 +141,7 @@ final class MirrorSettingsTest {
     }
 
     @Test
-    void problemsOfConfigsAreNamedToo() {
+    void problemsOfTopicConfigsAreReportedToo() {
         assertThat(catchThrowableOfType(
                                 SettingsException.class,
                                 () -> MirrorSettings.parse(Map.of(
@@ -182,7 +182,7 @@ final class MirrorSettingsTest {
     }
 
     @Test
-    void namesAndPrincipalsOfAclRulesMayHoldCommas() throws SettingsException {
+    void namesAndPrincipalsOfAclRulesMayContainCommas() throws SettingsException {
         assertThat(acls(Map.of(
                                 "acls.include",
                                 "topic;a{1,2};describe-configs;deny;User:CN=app,OU=b ,"
@@ -215,7 +215,7 @@ final class MirrorSettingsTest {
                 "topic; ;READ;ALLOW;User:a | the resource name is empty",
                 "topic;a;READ;ALLOW; | the principal is empty"
             })
-    void aBadAclRuleIsNamed(String rules, String problem) {
+    void anInvalidAclRuleIsReported(String rules, String problem) {
         assertThatThrownBy(() -> acls(Map.of("acls.sync.enabled", "true", "acls.include", rules)))
                 .isInstanceOfSatisfying(
                         SettingsException.class,
@@ -227,7 +227,7 @@ final class MirrorSettingsTest {
     }
 
     @Test
-    void enabledWithoutAScopeIsRefused() {
+    void aclSyncWithoutAScopeIsRejected() {
         assertThatThrownBy(() -> acls(Map.of("acls.sync.enabled", "true")))
                 .hasMessageContaining("acls.include is missing; it has no default");
         assertThatThrownBy(() -> acls(Map.of("acls.sync.enabled", "yes")))
@@ -235,7 +235,7 @@ final class MirrorSettingsTest {
     }
 
     @Test
-    void aPrincipalIsTellableFromAPattern() {
+    void aPrincipalIsDistinguishedFromAPattern() {
         assertThat(List.of("User:a.b-c_d", "User:*", "User:CN=a b,OU=c/d", "Group:ops@x"))
                 .allMatch(Names::isPrincipal);
         assertThat(List.of("User:a.*", "User:(a|b)", "app", "User:", ".*", "User:a+"))
@@ -251,9 +251,9 @@ final class MirrorSettingsTest {
         assertThat(Names.isInternal("__consumer_offsets")).isTrue();
     }
 
-    /** A record of the state topic may hold a megabyte of them, and daemons read it again and again. */
+    /** A record of the state topic may contain a megabyte of keys, and daemons read it repeatedly. */
     @Test
-    void keysWithoutEndCostLittleAndAreNamedInPart() {
+    void manyUnknownKeysAreCheckedCheaplyAndOnlySomeAreReported() {
         Map<String, String> forged = new HashMap<>(Map.of("source.profile", "west", "x".repeat(1_000_000), "1"));
         for (int i = 0; i < 50_000; i++) {
             forged.put("key." + i, "1");

@@ -15,7 +15,7 @@ final class VerifyPassTest {
     }
 
     @Test
-    void differencesThatGoOnAreOne() {
+    void adjacentDifferencesAreMerged() {
         VerifyPass pass = begun.advanced(120, 1, 0, List.of(missing(1, 100, 109), missing(2, 100, 109)))
                 .advanced(130, 1, 0, List.of(missing(1, 110, 119), missing(2, 120, 129)));
         assertThat(pass.differences())
@@ -25,7 +25,7 @@ final class VerifyPassTest {
     }
 
     @Test
-    void ofManyTheFirstAreListedAndAllAreCounted() {
+    void onlyTheFirstDifferencesAreListedButAllAreCounted() {
         VerifyPass pass = begun.advanced(
                 900,
                 1,
@@ -38,7 +38,7 @@ final class VerifyPassTest {
     }
 
     @Test
-    void aPassGoesOnWhereLogsBeginByNow() {
+    void aPassContinuesAtTheCurrentLogStartOffset() {
         VerifyPass half = begun.advanced(400, 1, 0, List.of());
         assertThat(half.within(300, 1_000)).isEqualTo(half);
         assertThat(half.within(500, 1_000).to()).isEqualTo(500);

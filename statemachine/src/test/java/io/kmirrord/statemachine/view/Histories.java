@@ -15,7 +15,7 @@ import java.util.Random;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/** Random histories of the topic as its writers may make them, sleepers with old leaderships included. */
+/** Generates random histories of the state topic that its writers could produce, including stalled daemons with old leaderships. */
 final class Histories {
     static final List<String> MIRRORS = List.of("west", "east");
     static final List<String> TOPICS = List.of("a", "b");
@@ -93,7 +93,7 @@ final class Histories {
         }
     }
 
-    /** One writer per key, whose state epoch grows; a sleeper writes to an old key long after. */
+    /** One writer per key, whose state epoch grows; a stalled daemon writes to an old key much later. */
     private void state() {
         int leaderEpoch = random.nextInt(6);
         RecordKey.MirrorPartitionState key = new RecordKey.MirrorPartitionState(
@@ -139,7 +139,7 @@ final class Histories {
         }
     }
 
-    /** Drops what compaction may drop: superseded records, and tombstones with nothing left to remove. */
+    /** Drops the records that compaction may drop: superseded records, and tombstones with nothing left to remove. */
     static List<StateRecord> compact(List<StateRecord> log, Random random) {
         List<StateRecord> kept = new ArrayList<>();
         for (int i = 0; i < log.size(); i++) {
@@ -163,7 +163,7 @@ final class Histories {
         return result;
     }
 
-    /** Any order, but that the tombstone of a key comes after its values. */
+    /** Returns any order in which the tombstone of a key follows its values. */
     static List<StateRecord> shuffle(List<StateRecord> log, Random random) {
         List<StateRecord> values =
                 new ArrayList<>(log.stream().filter(it -> it.value() != null).toList());
@@ -172,7 +172,7 @@ final class Histories {
         return values;
     }
 
-    /** All that a reader may ask. */
+    /** Returns the results of all queries that a reader can make. */
     static Map<String, Object> read(List<StateRecord> records) {
         StateView view = new StateView();
         records.forEach(view::apply);

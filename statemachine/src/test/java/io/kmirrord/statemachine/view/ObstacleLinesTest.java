@@ -14,7 +14,7 @@ final class ObstacleLinesTest {
     }
 
     @Test
-    void theCauseGroupsLinesWhateverTheirWords() {
+    void linesAreGroupedByCauseRegardlessOfTheirText() {
         Line first = new Line("BEHIND", "a-0 is 1 offset behind");
         Line second = new Line("BEHIND", "a-1 is 5 offsets behind");
         Line rare = new Line("OTHER", "a-2 is 7 offsets behind");

@@ -17,7 +17,7 @@ final class RpoOutcomeTest {
     }
 
     @Test
-    void aTransactionalTopicWithANumericNameIsNoPartition() {
+    void aTransactionalTopicWithANumericNameIsNotReadAsAPartition() {
         Map<String, String> stored = Map.of("orders", "2,0", "with transactions", "1,orders");
         RpoOutcome.Checked read = RpoOutcome.Checked.of(stored, 7);
         assertThat(read.meeting()).containsExactly(new Partition("orders", 2, 7), new Partition("orders", 0, 7));

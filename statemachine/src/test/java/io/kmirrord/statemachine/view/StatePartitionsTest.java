@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** These numbers are for ever: records already written lie where they say. */
+/** These numbers must never change: existing records are stored in these partitions. */
 final class StatePartitionsTest {
     private static final UUID TOPIC = UUID.fromString("01234567-89ab-cdef-0123-456789abcdef");
 
@@ -46,7 +46,7 @@ final class StatePartitionsTest {
     }
 
     @Test
-    void statesOfOnePartitionLieTogetherWhateverTheGeneration() {
+    void statesOfOneMirrorPartitionShareAPartitionAcrossGenerations() {
         assertThat(StatePartitions.of(new RecordKey.MirrorPartitionState("west", TOPIC, 3, 1, 2)))
                 .isEqualTo(StatePartitions.of(new RecordKey.MirrorPartitionState("west", TOPIC, 3, 9, 8)));
         assertThat(StatePartitions.of(new RecordKey.Verification("west", TOPIC, 3)))

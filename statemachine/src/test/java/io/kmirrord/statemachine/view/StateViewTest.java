@@ -83,7 +83,7 @@ final class StateViewTest {
         }
     }
 
-    /** What a reader by log order would say: accept a record unless it is lower than what was accepted before. */
+    /** Returns the view of a reader that relies on log order: it accepts a record unless it is lower than one accepted before. */
     private static Map<PartitionId, EffectId> byLogOrder(List<StateRecord> records) {
         Map<PartitionId, EffectId> accepted = new HashMap<>();
         for (StateRecord record : records) {
@@ -112,7 +112,7 @@ final class StateViewTest {
     }
 
     @Test
-    void aSleeperThatWritesLateLosesWhateverCompactionLeaves() {
+    void aLateWriteOfAStalledDaemonLosesUnderAnyCompaction() {
         StateRecord stopped = state(1, 7, 5, StateName.STOPPED);
         StateRecord sleeper = state(1, 4, 90, StateName.MIRRORING);
         for (StateView view :
@@ -123,7 +123,7 @@ final class StateViewTest {
     }
 
     @Test
-    void theOwnerRemovesOnlyWhatItHasBeaten() {
+    void theOwnerRemovesOnlyTheKeysThatItHasSuperseded() {
         StateRecord older = state(1, 7, 5, StateName.STOPPED);
         StateRecord newer = state(2, 3, 1, StateName.PREPARING);
         StateView view = view(mirror(0, false, 0), older, newer);
@@ -133,7 +133,7 @@ final class StateViewTest {
     }
 
     @Test
-    void twoOperatorsWithTheSameRevisionAreSeenAlikeByAll() {
+    void allReadersAgreeWhenTwoOperatorsWriteTheSameRevision() {
         StateRecord one = desired(3, 1, "op-1", Desired.PAUSED);
         StateRecord two = desired(3, 1, "op-2", Desired.MIRRORING);
         assertThat(view(mirror(0, false, 0), one, two).desired("west", "a"))
@@ -151,7 +151,9 @@ final class StateViewTest {
         assertThat(view.desired("west", "a").map(DesiredState::generation)).contains(4L);
     }
 
-    /** Whoever wrote it: a partition whose state is of a later generation than all that is desired would stay FAILED. */
+    /**
+     * A partition whose state has a later generation than every desired state would stay FAILED, regardless of which writer recorded it.
+     */
     @Test
     void theNextGenerationIsAboveThatOfEveryState() {
         StateView view = new StateView();
@@ -161,7 +163,7 @@ final class StateViewTest {
     }
 
     @Test
-    void aDeletedMirrorHidesItsPastAlsoWhenItIsMadeAgain() {
+    void aDeletedMirrorsRecordsStayHiddenWhenItIsRecreated() {
         StateRecord old = state(5, 7, 5, StateName.STOPPED);
         StateView view = view(mirror(0, false, 0), desired(5, 0, "op-1", Desired.STOPPED), old, mirror(1, true, 9));
         assertThat(view.mirror("west")).isEmpty();
@@ -176,7 +178,7 @@ final class StateViewTest {
     }
 
     @Test
-    void aRequestIsNotDoneAgain() {
+    void aRequestIsNotServedTwice() {
         RecordKey.Request key = new RecordKey.Request("west", "request-1");
         StateRecord request = new StateRecord(key, new DaemonRequest.SyncRequest(1_000));
         StateView view = view(mirror(0, false, 0), request, desired(3, 0, "op-1", Desired.MIRRORING));
@@ -197,7 +199,7 @@ final class StateViewTest {
     }
 
     @Test
-    void whatWasSavedIsListedInOrderUntilItsTombstoneAndOutlivesItsMirror() {
+    void aSalvageIsListedInOrderUntilItsTombstoneAndOutlivesItsMirror() {
         StateRecord one = salvage("west", "a-0/3-7-1", 1);
         StateView view = view(salvage("west", "a-0/3-7-2", 1), one, salvage("east", "a-0/3-7-9", 2));
         assertThat(view.salvages().keySet())
@@ -231,7 +233,7 @@ final class StateViewTest {
     }
 
     @Test
-    void aValueUnderAForeignKeyIsRefused() {
+    void aValueUnderAKeyOfAnotherTypeIsRejected() {
         StateRecord record =
                 new StateRecord(new RecordKey.Heartbeat(1), mirror(0, false, 0).value());
         assertThatThrownBy(() -> new StateView().apply(record))
