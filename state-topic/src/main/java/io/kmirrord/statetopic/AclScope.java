@@ -9,21 +9,21 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.resource.PatternType;
 
 /**
- * ACLs that a mirror's settings declare to be synced: those that a rule includes and none excludes. A rule whose resource name
- * can be a topic's name means that name alone, not what begins with it; a pattern is compared with the name that the ACL has,
- * prefixed or not. The rule of mirrorctl and of the daemons. Immutable.
+ * ACLs that a mirror's settings declare to be synced: those that a rule includes and none excludes. A rule whose resource name can be a
+ * topic's name matches only that name, not names with that prefix; a pattern is compared with the name that the ACL has, prefixed or not.
+ * Both mirrorctl and the daemons use this rule. Immutable.
  */
 public final class AclScope {
     private final List<Rule> includes;
     private final List<Rule> excludes;
 
-    /** @throws BadPatternException naming the first pattern that is wrong, and why */
+    /** @throws BadPatternException naming the first invalid pattern, and the reason */
     public AclScope(AclSettings settings) {
         includes = settings.includes().stream().map(Rule::new).toList();
         excludes = settings.excludes().stream().map(Rule::new).toList();
     }
 
-    /** Throws {@link BadPatternException} for the first pattern of these rules that is wrong. */
+    /** Throws {@link BadPatternException} for the first invalid pattern of these rules. */
     public static void check(List<AclRule> rules) {
         List<Rule> unused = rules.stream().map(Rule::new).toList();
     }
@@ -50,14 +50,14 @@ public final class AclScope {
             return TopicPatterns.parse(text.equals(AclRule.ANY) ? List.of() : List.of(text));
         }
 
-        /** A prefix reaches further than the one name that a rule names. */
+        /** A prefixed ACL covers more than the single name in a rule. */
         boolean includes(AclBinding acl) {
             return excludes(acl)
                     && (acl.pattern().patternType() == PatternType.LITERAL
                             || names.literals().isEmpty());
         }
 
-        /** Without regard to what else a prefix reaches: an exclusion is to keep away at least what it names. */
+        /** Ignores any other names that a prefix covers: an exclusion must exclude at least the resource that it names. */
         boolean excludes(AclBinding acl) {
             return is(rule.resourceType(), acl.pattern().resourceType().name())
                     && is(rule.operation(), acl.entry().operation().name())

@@ -2,19 +2,19 @@
 package io.kmirrord.statetopic;
 
 /**
- * The traffic of a mirror partition in the last {@link #WINDOW_MS}, or since its daemon began to replicate it. Negative values are
- * unknown. Immutable.
+ * The traffic of a mirror partition in the last {@link #WINDOW_MS}, or since its daemon began to replicate it. Negative values are unknown.
+ * Immutable.
  *
  * @param written records per second on the source
  * @param copied records per second to the destination
- * @param recordBytes mean size of the records that were replicated last, compressed as they are
+ * @param recordBytes mean size of the records that were replicated last, in their compressed form
  * @param grew whether the source's end offset grew, however slowly
  */
 public record Activity(double written, double copied, double recordBytes, boolean grew) {
     public static final Activity UNKNOWN = new Activity(-1, -1, -1, false);
     public static final long WINDOW_MS = 5 * 60_000L;
 
-    /** Returns what still holds after {@link #WINDOW_MS}. */
+    /** Returns the figures that remain valid after {@link #WINDOW_MS}. */
     public Activity expired() {
         return new Activity(-1, -1, recordBytes, false);
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic;
 
-/** A text is neither a topic's name nor a pattern of names. */
+/** A text is neither a valid topic name nor a valid pattern. */
 public final class BadPatternException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
@@ -15,7 +15,7 @@ public final class BadPatternException extends IllegalArgumentException {
         this.why = why;
     }
 
-    /** As it was given. */
+    /** Returns the pattern as it was given. */
     public String pattern() {
         return pattern;
     }

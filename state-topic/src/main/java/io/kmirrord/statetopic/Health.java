@@ -2,19 +2,19 @@
 package io.kmirrord.statetopic;
 
 /**
- * Health of the view: only a ready one may be acted on. Immutable.
+ * Health of the view: only a healthy view may be acted on. Immutable.
  *
- * @param text what is wrong and what to do; empty while healthy
+ * @param text the problem and its remedy; empty while healthy
  */
 public record Health(State state, String text) {
     public static final Health HEALTHY = new Health(State.HEALTHY, "");
 
-    /** Ordered by gravity. */
+    /** Ordered by severity. */
     public enum State {
         HEALTHY,
-        /** Cannot be read, or not whole; or there is a doubt that is being checked. Ends by itself. */
+        /** The topic cannot be read, or only in part, or a suspected problem is being checked. Recovers automatically. */
         UNREACHABLE,
-        /** Deleted, replaced, or records vanished. For good: a new client must be opened once that is sorted out. */
+        /** The topic was deleted or replaced, or lost records. Permanent: a new client must be opened once the problem is resolved. */
         LOST
     }
 

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells the operator when a mirror lacks a {@link TopicOrder}, or when its order has no effect. Pure.
+ * Warns the operator when a mirror lacks a {@link TopicOrder}, or when its order has no effect. Pure.
  *
  * @param topics all of the mirror, by their names on the destination
  */
@@ -33,7 +33,7 @@ public record OrderAdvice(String mirror, MirrorSettings settings, Collection<Str
                         mirror, settings, List.copyOf(view.topics(mirror).keySet())));
     }
 
-    /** Returns what to set or correct, on one line; empty if nothing is known to be missing. */
+    /** Returns the setting to add or correct, on one line; empty if nothing is known to be missing. */
     public Optional<String> setting() {
         if (settings.order().equals(OrderSetting.NONE)) {
             return suggestion();

@@ -4,18 +4,18 @@ package io.kmirrord.statetopic;
 import io.kmirrord.statemachine.PartitionId;
 
 /**
- * Figures of a mirror partition, for operators; nothing is decided by them. Immutable.
+ * Figures of a mirror partition, for operators; no decision depends on them. Immutable.
  *
  * @param topic name of the topic
  * @param leaderEpoch under which the daemon acts; the highest is the newest, whatever the clocks of two hosts say
- * @param sourceLogStart log start offset at the source as last known, -1 unknown
- * @param sourceEnd HW at the source as last known, -1 unknown
- * @param localEnd LEO at the destination, -1 unknown
- * @param localHighWatermark HW at the destination, -1 unknown
- * @param lagMs since the copy last held all that the source had; 0 while it does, -1 unknown
- * @param sourceAwaySinceMs wall clock of the daemon when the source last answered it; -1 while it answers
+ * @param sourceLogStart log start offset on the source as last known, -1 unknown
+ * @param sourceEnd HW on the source as last known, -1 unknown
+ * @param localEnd LEO on the destination, -1 unknown
+ * @param localHighWatermark HW on the destination, -1 unknown
+ * @param lagMs since the partition was last caught up; 0 while it is, -1 unknown
+ * @param sourceAwaySinceMs wall clock of the daemon when the source last responded to it; -1 while it responds
  * @param bytesAppended by this daemon since it began to mirror the partition
- * @param note what else there is to say; empty if nothing
+ * @param note additional information; empty if there is none
  * @param atMs wall clock of the daemon
  * @param snapshot whether its daemon repeats it every few seconds; daemons of earlier releases write only changes
  * @param yielding whether yielding to the destination's producers slows its replication down; false from earlier releases
@@ -176,8 +176,8 @@ public record PartitionProgress(
     }
 
     /**
-     * Returns this, with the offsets and the lag of an earlier report where this one has none: its daemon has not reached the
-     * source yet. The lag has grown since by what lies between both reports; they are mostly of one host's clock.
+     * Returns this, with the offsets and the lag of an earlier report where this one has none: its daemon has not reached the source yet.
+     * The lag has grown since by the time between the two reports, which usually come from the same host's clock.
      */
     public PartitionProgress after(PartitionProgress before) {
         return sourceEnd >= 0

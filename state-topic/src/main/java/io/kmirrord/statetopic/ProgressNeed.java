@@ -30,7 +30,7 @@ public record ProgressNeed(
     public static final String SNAPSHOTS = "ProgressSnapshots";
 
     /**
-     * Tells where the last reports of a daemon are.
+     * Locates the last reports of a daemon.
      *
      * @param heartbeatMs wall clock of the daemon
      * @param changesOnly whether it is of a release that writes no snapshots

@@ -10,12 +10,12 @@ import java.util.concurrent.CompletableFuture;
 public interface ProgressReader extends AutoCloseable {
 
     /**
-     * Reads the newest reports, of the last hour at most. One that lacks offsets gets those of the last report that has them. What
-     * cannot be read is skipped and logged.
+     * Reads the newest reports, of the last hour at most. One that lacks offsets gets those of the last report that has them. Unreadable
+     * records are skipped and logged.
      *
-     * @param patience after which the search for older reports ends with what it has found
-     * @return reports by partition, possibly also of other topics of the same mirrors; empty if there is no progress topic; fails
-     *     with {@link StateTopicException}
+     * @param patience after which the search for older reports ends with the reports found so far
+     * @return reports by partition, possibly also of other topics of the same mirrors; empty if there is no progress topic; fails with
+     *     {@link StateTopicException}
      */
     CompletableFuture<Map<PartitionId, PartitionProgress>> read(ProgressNeed need, Duration patience);
 

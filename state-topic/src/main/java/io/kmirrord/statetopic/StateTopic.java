@@ -11,53 +11,53 @@ import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Client of the state topic. Thread-safe; no method blocks, {@link #close} for a second at most. Futures complete on the
- * view's thread or on one of Kafka's: do not block in what depends on them.
+ * Client of the state topic. Thread-safe; no method blocks, except {@link #close} for a second at most. Futures complete on the view's
+ * thread or on one of Kafka's: do not block in dependent stages.
  */
 public interface StateTopic extends AutoCloseable {
 
     /**
-     * Returns the partitions that cannot be read: those that had no leader when last checked, and those without one when this
-     * was opened by {@link io.kmirrord.statetopic.client.StateClients#openReadable}, of which the view has no record, ever.
+     * Returns the partitions that cannot be read: those that had no leader when last checked, and those without one when this was opened by
+     * {@link io.kmirrord.statetopic.client.StateClients#openReadable}, whose records the view never contains.
      */
     Set<Integer> unreadable();
 
     /**
-     * Asks the present view, on its thread. The function must neither keep nor change the view, nor block.
+     * Queries the current view, on its thread. The function must neither keep nor change the view, nor block.
      *
-     * @return fails with what the function throws; with CLOSED
+     * @return fails with the function's exception, or with CLOSED
      */
     <T> CompletableFuture<T> read(Function<StateView, T> question);
 
     /**
-     * As {@link #readToEnd(Set, Function)}, for all partitions that have a leader. Of the others the view keeps what was read
-     * before; nobody writes there.
+     * As {@link #readToEnd(Set, Function)}, for all partitions that have a leader. For the others, which cannot be written to, the view
+     * keeps the records that it read earlier.
      */
     <T> CompletableFuture<T> readToEnd(Function<StateView, T> question);
 
     /**
-     * As {@link #read}, once the view holds everything that was acknowledged to any writer before this call. That takes as
-     * long as the transactions that are open in those partitions, which writers that died leave open for up to 25 s.
+     * As {@link #read}, once the view holds everything that was acknowledged to any writer before this call. That takes as long as the
+     * transactions that are open in those partitions, which writers that died leave open for up to 25 s.
      *
      * @param statePartitions of the state topic
-     * @return fails also with TIMEOUT that names what is missing, UNREACHABLE, LOST
+     * @return fails also with a TIMEOUT that names the missing data, UNREACHABLE, LOST
      */
     <T> CompletableFuture<T> readToEnd(Set<Integer> statePartitions, Function<StateView, T> question);
 
-    /** Adds a listener, which is called at once, on the view's thread, with the view as it stands and its health. */
+    /** Adds a listener, which is called immediately, on the view's thread, with the current view and its health. */
     void listen(Listener listener);
 
-    /** Called on the view's thread; must not block, nor keep the view. What it throws is logged. */
+    /** Called on the view's thread; must not block, nor keep the view. Its exceptions are logged. */
     interface Listener {
         /**
          * The view changed.
          *
          * @param view contains the records already
-         * @param records in the order of their reading; empty at the first call
+         * @param records in the order in which they were read; empty at the first call
          */
         void changed(StateView view, List<StateRecord> records);
 
-        /** The health changed. Whoever acts on the view stops while it is not healthy. */
+        /** The health changed. A component that acts on the view must stop while the view is not healthy. */
         void health(Health health);
     }
 
@@ -70,13 +70,13 @@ public interface StateTopic extends AutoCloseable {
     String clusterId();
 
     /**
-     * Asks for the leaders of the state topic.
+     * Queries the leaders of the state topic.
      *
      * @return partition to node id; partitions without a leader are left out
      */
     CompletableFuture<Map<Integer, Integer>> leaders();
 
-    /** Returns what was read so far. */
+    /** Returns the counters of the records read so far. */
     StateStats stats();
 
     /** Stops reading; pending requests fail with CLOSED. Idempotent. */

@@ -15,8 +15,8 @@ import java.util.TreeSet;
  * @param stateTopic name of the state topic
  * @param progressTopic name of the progress topic
  * @param timeout of opening, of a read to the end and of a plain write
- * @param memory folder in which the id of the topic is remembered, so that another one of its name is refused after a
- *     restart too (hazards.md#lost-state-topic); empty for who does not act on what is in it
+ * @param memory folder in which the id of the topic is remembered, so that another topic of the same name is rejected after a restart too
+ *     (hazards.md#lost-state-topic); empty for a client that does not act on the topic's contents
  */
 public record StateTopicConfig(
         Map<String, Object> clientProperties,
@@ -82,12 +82,12 @@ public record StateTopicConfig(
         return new StateTopicConfig(clientProperties, stateTopic, progressTopic, timeout, Optional.of(folder));
     }
 
-    /** Returns that of somebody who does not act on what the topic holds. */
+    /** Returns the config of a client that does not act on the topic's contents. */
     public StateTopicConfig withoutMemory() {
         return new StateTopicConfig(clientProperties, stateTopic, progressTopic, timeout, Optional.empty());
     }
 
-    /** Returns whether it is that of a daemon, which acts on what the topic holds and so remembers its id. */
+    /** Returns whether this is the config of a daemon, which acts on the topic's contents and so remembers its id. */
     public boolean isOfDaemon() {
         return memory.isPresent();
     }

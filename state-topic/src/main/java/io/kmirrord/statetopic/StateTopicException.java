@@ -3,7 +3,7 @@ package io.kmirrord.statetopic;
 
 import org.jspecify.annotations.Nullable;
 
-/** An operation on the state topic failed or was refused. The message says what to do about it. */
+/** An operation on the state topic failed or was rejected. The message includes the remedy. */
 public final class StateTopicException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,7 @@ public final class StateTopicException extends RuntimeException {
     public enum Reason {
         /** The topic does not exist and was not to be created. */
         NOT_FOUND,
-        /** The topic holds something that is not of this format. */
+        /** The topic contains records of another format. */
         FOREIGN_FORMAT,
         /** Partition count or cleanup policy is wrong. */
         WRONG_SETTINGS,
@@ -19,26 +19,26 @@ public final class StateTopicException extends RuntimeException {
         POLICY_VIOLATION,
         /** The cluster mirrors natively: the topic's name belongs to its brokers (hazards.md#native-mirroring). */
         NATIVE_MIRRORING,
-        /** The cluster does not let the client in: TLS, a certificate, user or password. */
+        /** Authentication failed because of TLS, a certificate, the user or the password. */
         LOGIN_REFUSED,
         /** A permission is missing. */
         NOT_AUTHORIZED,
         /**
-         * The topic was deleted, replaced, or records vanished from it (hazards.md#state-topic-rollback,
-         * hazards.md#lost-state-topic). For good.
+         * The topic was deleted, replaced, or records vanished from it (hazards.md#state-topic-rollback, hazards.md#lost-state-topic).
+         * Permanent.
          */
         LOST,
-        /** A newer writer of the same node took over. For good. */
+        /** A newer writer of the same node took over. Permanent. */
         FENCED,
-        /** The cluster does not answer, or not for this topic. */
+        /** The cluster does not respond, at least for this topic. */
         UNREACHABLE,
-        /** It was not done in time; what was begun may still happen. */
+        /** The operation timed out, but may still take effect. */
         TIMEOUT,
         /** The topic is not empty, for an import. */
         NOT_EMPTY,
         /** The input is invalid. */
         INVALID,
-        /** Closed before it was done. */
+        /** The client was closed before the operation completed. */
         CLOSED
     }
 

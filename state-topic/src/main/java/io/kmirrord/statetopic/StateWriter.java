@@ -6,29 +6,29 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Writes to the state topic. Thread-safe; never blocks the caller. Futures complete on the writer's thread or on one of
- * Kafka's. Writes of one key land in the order in which they were handed in. Nothing is written while the topic is LOST.
+ * Writes to the state topic. Thread-safe; never blocks the caller. Futures complete on the writer's thread or on one of Kafka's. Writes of
+ * one key are appended in submission order. Nothing is written while the topic is LOST.
  */
 public interface StateWriter extends AutoCloseable {
 
     /**
-     * Writes records, all or, without transactions, possibly some of them.
+     * Writes records atomically; without transactions, only some of them may be written.
      *
      * @param records a null value is a tombstone
-     * @return completes when they are committed; fails with {@link StateTopicException} INVALID, FENCED, LOST, CLOSED,
-     *     NOT_AUTHORIZED; of the plain writer also TIMEOUT
+     * @return completes when they are committed; fails with {@link StateTopicException} INVALID, FENCED, LOST, CLOSED, NOT_AUTHORIZED; for
+     *     the plain writer also TIMEOUT
      */
     CompletableFuture<Void> write(List<StateRecord> records);
 
-    /** Returns whom it logs in as, such as {@code User:kmirrord}; empty if it does not know. */
+    /** Returns the principal that it authenticates as, such as {@code User:kmirrord}; empty if unknown. */
     default String principal() {
         return "";
     }
 
-    /** Returns whether a newer writer of the same node took over; for good. */
+    /** Returns whether a newer writer of the same node has permanently taken over. */
     boolean isFenced();
 
-    /** Lets what is under way end for a second; the rest fails with CLOSED. Idempotent. */
+    /** Waits up to a second for in-flight writes; the rest fail with CLOSED. Idempotent. */
     @Override
     void close();
 }

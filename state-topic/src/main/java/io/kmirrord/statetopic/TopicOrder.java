@@ -29,7 +29,7 @@ public final class TopicOrder {
 
     private final List<List<Stage>> orders;
 
-    /** @throws BadPatternException naming the first pattern that is wrong */
+    /** @throws BadPatternException naming the first invalid pattern */
     public TopicOrder(OrderSetting setting) {
         orders = setting.orders().stream()
                 .map(order -> order.stream().map(Stage::of).toList())

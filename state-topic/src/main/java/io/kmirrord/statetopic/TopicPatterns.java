@@ -14,24 +14,24 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 
 /**
- * Patterns of topics: a text that can be a topic's name means that topic alone, any other is an RE2 pattern of the whole name,
- * matched in time linear in its length. The rule of mirrorctl and of the daemons. Immutable.
+ * Patterns of topics: a text that can be a topic's name matches only that topic; any other is an RE2 pattern of the whole name, matched in
+ * time linear in its length. Both mirrorctl and the daemons use this rule. Immutable.
  *
- * <p>Patterns come out of records that others may have written. A few characters such as {@code ((a{999}){999}){999}} would take
- * all memory, so the size of a pattern is bounded before it is compiled.
+ * <p>Patterns come from untrusted records. A few characters such as {@code ((a{999}){999}){999}} would exhaust the heap, so the size of a
+ * pattern is bounded before it is compiled.
  */
 public final class TopicPatterns {
     private static final int MOST_CHARACTERS = 1_000;
-    /** Of the compiled pattern, whose counted parts are written out. */
+    /** The maximum size of a compiled pattern, with its counted repetitions expanded. */
     private static final int MOST_STEPS = 10_000;
 
     private static final int MOST_PATTERNS = 1_000;
     private static final java.util.regex.Pattern COUNT =
             java.util.regex.Pattern.compile("\\{([0-9]{1,9})(?:,([0-9]{0,9}))?\\}");
 
-    /** As they were given. */
+    /** The patterns as they were given. */
     private final Set<String> texts;
-    /** Those that mean one text alone. */
+    /** The patterns that match exactly one text. */
     private final Set<String> literals;
 
     private final Map<String, Pattern> patterns;
@@ -45,7 +45,7 @@ public final class TopicPatterns {
     /**
      * Reads a list.
      *
-     * @throws BadPatternException naming the first one that is wrong, and why
+     * @throws BadPatternException naming the first invalid pattern, and the reason
      */
     public static TopicPatterns parse(List<String> texts) {
         Set<String> literals = new LinkedHashSet<>();
@@ -62,7 +62,7 @@ public final class TopicPatterns {
         return new TopicPatterns(new LinkedHashSet<>(texts), literals, patterns);
     }
 
-    /** Means one text alone, whatever its characters. */
+    /** Returns a pattern that matches exactly one text, whatever its characters. */
     static TopicPatterns literally(String text) {
         return new TopicPatterns(Set.of(text), Set.of(text), Map.of());
     }
@@ -77,7 +77,7 @@ public final class TopicPatterns {
                     "it has " + text.length() + " characters, more than " + MOST_CHARACTERS);
         }
         if (!Printable.line(text).equals(text)) {
-            // Readers of a record would see another text than was written.
+            // Readers of the record would see a different text than was written.
             throw new BadPatternException(Printable.line(text), "it contains unprintable characters");
         }
         if (steps(text) > MOST_STEPS) {
@@ -91,7 +91,7 @@ public final class TopicPatterns {
         }
     }
 
-    /** Returns at least how many steps it takes when written out: as if all counted parts lay in each other. */
+    /** Returns an upper bound on the steps of the expanded pattern, by assuming that all counted repetitions are nested. */
     private static double steps(String text) {
         double steps = text.length();
         for (MatchResult count : COUNT.matcher(text).results().toList()) {
@@ -105,22 +105,22 @@ public final class TopicPatterns {
         return texts.isEmpty();
     }
 
-    /** Returns them as they were given. */
+    /** Returns the patterns as they were given. */
     public List<String> texts() {
         return List.copyOf(texts);
     }
 
-    /** Returns those that name one topic. */
+    /** Returns the patterns that name one topic. */
     public List<String> literals() {
         return literals.stream().filter(Names::isTopic).toList();
     }
 
-    /** Returns whether a topic is meant. */
+    /** Returns whether a topic matches. */
     public boolean matches(String topic) {
         return literals.contains(topic) || patterns.values().stream().anyMatch(pattern -> pattern.matches(topic));
     }
 
-    /** Returns those that match none of the topics. */
+    /** Returns the patterns that match none of the topics. */
     public List<String> unmatchedBy(Collection<String> topics) {
         Set<String> there = Set.copyOf(topics);
         return texts.stream().filter(text -> !means(text, there)).toList();

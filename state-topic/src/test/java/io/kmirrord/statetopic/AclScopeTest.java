@@ -60,14 +60,14 @@ final class AclScopeTest {
         "TOPIC;*;READ;ALLOW;User:*, LITERAL, orders, User:abc, false",
         "TOPIC;*;READ;ALLOW;User:.*, LITERAL, orders, User:abc, true",
     })
-    void aRuleMeansNoMoreThanItSays(
+    void aRuleMatchesOnlyTheResourcesThatItNames(
             String include, PatternType pattern, String name, String principal, boolean expected) {
         assertThat(scope(include).means(read(ResourceType.TOPIC, pattern, name, principal)))
                 .isEqualTo(expected);
     }
 
     @Test
-    void anExclusionIsStrongerAndKeepsPrefixesAwayToo() {
+    void anExclusionTakesPrecedenceAndAlsoExcludesPrefixedAcls() {
         AclScope scope = scope("*;*;*;*;*", "TOPIC;pay;*;*;*", "*;*;*;*;User:kmirrord");
         assertThat(scope.means(read(ResourceType.TOPIC, PatternType.LITERAL, "orders", "User:app")))
                 .isTrue();
@@ -82,7 +82,7 @@ final class AclScopeTest {
     }
 
     @Test
-    void aBadPatternIsNamed() {
+    void anInvalidPatternIsReported() {
         assertThatThrownBy(() -> scope("TOPIC;a(;READ;ALLOW;User:app"))
                 .isInstanceOfSatisfying(
                         BadPatternException.class,
@@ -91,7 +91,7 @@ final class AclScopeTest {
     }
 
     @Test
-    void withoutARuleNothingIsMeant() {
+    void withoutARuleNoAclIsInScope() {
         assertThat(new AclScope(new AclSettings(false, List.of(), List.of(), 1))
                         .means(read(ResourceType.TOPIC, PatternType.LITERAL, "a", "User:app")))
                 .isFalse();

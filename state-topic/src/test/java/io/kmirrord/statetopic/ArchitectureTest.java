@@ -9,12 +9,12 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** Limits the dependencies of this module: mirrorctl and the daemons stand on it. */
+/** Limits the dependencies of this module: mirrorctl and the daemons depend on it. */
 @AnalyzeClasses(packages = "io.kmirrord.statetopic", importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
 
     @ArchTest
-    static final ArchRule itStandsOnTheStateMachineAndKafkasClientsAlone = classes()
+    static final ArchRule dependsOnlyOnTheStateMachineAndKafkaClients = classes()
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
@@ -30,7 +30,7 @@ final class ArchitectureTest {
                     "javax.net..");
 
     @ArchTest
-    static final ArchRule jacksonIsForTheCodecAlone = noClasses()
+    static final ArchRule onlyTheCodecUsesJackson = noClasses()
             .that()
             .resideOutsideOfPackage("io.kmirrord.statetopic.codec")
             .should()

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The state topic as a file, and back. */
+/** Tests the export of the state topic to a file, and its import. */
 @Tag("push")
 final class ExportIT {
     @RegisterExtension
@@ -86,7 +86,7 @@ final class ExportIT {
     }
 
     @Test
-    void aFileThatIsNotWholeOrNotOursWritesNothing() {
+    void importingAnIncompleteOrForeignFileWritesNothing() {
         StateTopicConfig config = SHARED.config("broken");
         try (StateTopic topic = SHARED.open(config);
                 StateWriter tool = StateClients.plainWriter(config, topic)) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Records of the release before, of the one after, and of nobody. */
+/** Tests records of the previous release, of the next release, and of no release. */
 @Tag("push")
 final class FormatIT {
     @RegisterExtension

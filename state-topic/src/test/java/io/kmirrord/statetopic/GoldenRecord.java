@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param value null for a tombstone
  */
 record GoldenRecord(int partition, String key, @Nullable String value) {
-    /** That no release has. */
+    /** A field that no release has. */
     static final String LATER_FIELD = "mood";
 
     /** One record of each type: partition, key, value. Never changed once 0.1.0 is out; a later release adds a file. */
@@ -54,7 +54,7 @@ record GoldenRecord(int partition, String key, @Nullable String value) {
         return ((Decoded.Known) decoded).record();
     }
 
-    /** As the next release may write it: with a field more in each object. */
+    /** Returns the record as the next release may write it: with an additional field in each object. */
     GoldenRecord later() throws IOException {
         if (value == null) {
             return this;

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The topic is deleted, replaced, rolled back: whoever acts on it stops (hazards.md#state-topic-rollback,
+ * Checks that clients stop acting on a state topic that is deleted, replaced or rolled back (hazards.md#state-topic-rollback,
  * hazards.md#lost-state-topic).
  */
 @Tag("state")
@@ -116,7 +116,7 @@ final class LossIT {
     }
 
     @Test
-    void aTopicMadeAnewIsRefusedAfterARestartUntilAnExportWasImported(@TempDir Path memory) throws IOException {
+    void aRecreatedTopicIsRejectedAfterARestartUntilAnExportIsImported(@TempDir Path memory) throws IOException {
         StateTopicConfig config = SHARED.config("anew");
         StateTopicConfig remembering = config.withMemory(memory);
         StringWriter export = new StringWriter();
@@ -150,7 +150,7 @@ final class LossIT {
     }
 
     @Test
-    void recordsDeletedByHandAreALoss() {
+    void manuallyDeletedRecordsAreALoss() {
         StateTopicConfig config = SHARED.config("trimmed");
         Reports reported = new Reports();
         try (StateTopic topic = SHARED.open(config);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests which topics are created, accepted and refused. */
+/** Tests which topics are created, accepted and rejected. */
 @Tag("state")
 final class OpeningIT {
     @RegisterExtension
@@ -45,7 +45,7 @@ final class OpeningIT {
     }
 
     @Test
-    void aToolCreatesNothingAndADaemonAsDesigned() {
+    void aToolCreatesNoTopicsAndADaemonCreatesThemAsDesigned() {
         StateTopicConfig config = SHARED.config("new");
         refused(config, false, Reason.NOT_FOUND, "new-state does not exist", "mirrorctl create");
         try (StateTopic daemon = SHARED.open(config);
@@ -64,7 +64,7 @@ final class OpeningIT {
     }
 
     @RepeatedTest(5)
-    void severalMayCreateAtOnce(RepetitionInfo repetition) {
+    void severalClientsMayCreateTheTopicsConcurrently(RepetitionInfo repetition) {
         StateTopicConfig config = SHARED.config("at-once-" + repetition.getCurrentRepetition());
         var first = StateClients.open(config, true);
         var second = StateClients.open(config, true);
@@ -75,7 +75,7 @@ final class OpeningIT {
     }
 
     @Test
-    void whatSomethingElseMadeIsRefused() {
+    void aTopicCreatedByAnotherProgramIsRejected() {
         StateTopicConfig few = SHARED.config("few");
         SHARED.create(few.stateTopic(), 12, 3, COMPACT);
         refused(few, true, Reason.WRONG_SETTINGS, "few-state has 12 partitions; accepted: exactly 50");
@@ -140,7 +140,7 @@ final class OpeningIT {
         }
     }
 
-    /** As it was made by earlier releases: with one broker left of three nothing could be failed over. */
+    /** Earlier releases created the topic this way: with one of three brokers left, no failover was possible. */
     @Test
     void aDaemonCorrectsATopicThatNeedsTwoReplicasInSync(@TempDir Path memory) {
         StateTopicConfig config = SHARED.config("earlier");
@@ -155,7 +155,7 @@ final class OpeningIT {
     }
 
     @Test
-    void whereNobodyAnswersTheErrorSaysWhatToCheck() {
+    void theErrorForAnUnreachableClusterSaysWhatToCheck() {
         int port = FreePorts.pick(1, new SecureRandom()).get(0);
         StateTopicConfig config = StateTopicConfig.of("127.0.0.1:" + port).withTimeout(Duration.ofSeconds(2));
         refused(config, false, Reason.UNREACHABLE, "127.0.0.1:" + port, "Check that the brokers are running");

@@ -98,7 +98,7 @@ final class ProgressIT {
     }
 
     @Test
-    void withoutATopicThereIsNothingAndAfterTheCloseNoAnswer() {
+    void aMissingTopicHasNoReportsAndAClosedReaderFails() {
         ProgressReader reader = StateClients.progressReader(SHARED.config("no-such"));
         assertThat(read(reader, progress("west", 0, 1))).isEmpty();
         reader.close();

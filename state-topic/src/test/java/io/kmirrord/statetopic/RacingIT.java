@@ -23,10 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Two writers of one node: the later one wins, whatever the earlier one still has under way
- * (hazards.md#late-state-writes).
- */
+/** Two writers of one node: the later one wins, even if the earlier one has writes in flight (hazards.md#late-state-writes). */
 @Tag("push")
 final class RacingIT {
     private static final int NODE = 7;
@@ -47,9 +44,9 @@ final class RacingIT {
                 .collect(Collectors.toSet());
     }
 
-    /** Stopped as a whole (SIGSTOP) with a transaction open, and going on when another has its place. */
+    /** The process is suspended (SIGSTOP) with an open transaction, and resumes after another writer has replaced it. */
     @Test
-    void aWriterThatWasStoppedAndGoesOnLaterIsFencedAndWritesNothingMore() {
+    void aSuspendedWriterThatResumesIsFencedAndWritesNothingMore() {
         StateTopicConfig config = SHARED.config("stopped");
         try (StateTopic topic = SHARED.open(config);
                 WriterProcess older = new WriterProcess(config, NODE, dir)) {
@@ -74,7 +71,7 @@ final class RacingIT {
     }
 
     @Test
-    void ofTwoWritersOfOneNodeTheOlderIsFencedAndWhatItHadPendingDoesNotLand() {
+    void theOlderWriterOfANodeIsFencedAndItsPendingWritesAreDiscarded() {
         StateTopicConfig config = SHARED.config("race");
         try (StateTopic topic = SHARED.open(config);
                 StateWriter older = StateClients.transactionalWriter(config, topic, 7);

@@ -47,7 +47,7 @@ public final class RawRecords implements AutoCloseable {
         }
     }
 
-    /** Writes the record that says the format. */
+    /** Writes the record that identifies the format. */
     void writeMagic() {
         StateCodec codec = new StateCodec();
         byte[] value = codec.encode(new RecordValue.Magic("kmirrord", 1));
@@ -57,7 +57,10 @@ public final class RawRecords implements AutoCloseable {
                 value == null ? null : new String(value, StandardCharsets.UTF_8));
     }
 
-    /** Above what is acknowledged: a transaction is, before its marker is in the log and the last stable offset above it. */
+    /**
+     * Returns an offset above all acknowledged records. A transaction is acknowledged before its marker is in the log and the last stable
+     * offset passes it.
+     */
     private long end(TopicPartition partition) {
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
                 Map.of("bootstrap.servers", bootstrap, "isolation.level", "read_uncommitted"),

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The view: whole after a read to the end, whatever happens to the topic. */
+/** Checks that the view is complete after a read to the end, whatever happens to the topic. */
 @Tag("state")
 final class ReadingIT {
     private static final int BARRIERS = 25;
@@ -45,7 +45,7 @@ final class ReadingIT {
 
     /** The commit is acknowledged before its markers are in the log: an end taken from the LSO would miss it. */
     @Test
-    void aReadToTheEndHasWhatWasAcknowledgedBefore() {
+    void aReadToTheEndIncludesAllPreviouslyAcknowledgedWrites() {
         StateTopicConfig config = SHARED.config("barrier");
         try (StateTopic topic = SHARED.open(config);
                 StateTopic other = SHARED.open(config);
@@ -61,7 +61,7 @@ final class ReadingIT {
     }
 
     @Test
-    void nothingIsLostWhileLeadersChangeUnderWriting() {
+    void nothingIsLostWhenLeadersChangeDuringWrites() {
         StateTopicConfig config = SHARED.config("leaders");
         Set<StateRecord> told = ConcurrentHashMap.newKeySet();
         List<Health> healths = new CopyOnWriteArrayList<>();
@@ -165,7 +165,7 @@ final class ReadingIT {
         }
     }
 
-    /** One transaction after the other, so that each begins a segment and leaves the one before to the cleaner. */
+    /** Writes transactions sequentially, so that each rolls a segment and leaves the previous one to the cleaner. */
     private static void beatEverywhere(StateWriter writer, AtomicLong beat) {
         for (int i = 0; i < BEATS; i++) {
             get(writer.write(IntStream.range(0, NODES)

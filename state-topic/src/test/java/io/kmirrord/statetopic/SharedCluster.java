@@ -28,20 +28,20 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Three brokers of the newest line for all test classes of this module, which use topics of their own. Closed after the
- * last class; the folder is kept if a test failed.
+ * Three brokers of the newest Kafka version for all test classes of this module, which use topics of their own. Closed after the last
+ * class; the folder is kept if a test failed.
  */
 public final class SharedCluster implements BeforeAllCallback, AfterTestExecutionCallback, AfterEachCallback {
     private static final Path DIR = Path.of("target", "it", "state-topic").toAbsolutePath();
 
     private static final class Started implements AutoCloseable {
-        // A folder of its own: one that is left of a failed run holds another cluster.
+        // A separate folder: one left over from a failed run holds another cluster.
         private final KafkaCluster cluster = KafkaCluster.builder()
                 .brokers(3)
                 .name("three")
                 .baseDir(DIR.resolve(Long.toString(System.currentTimeMillis())))
                 .property("log.cleaner.backoff.ms", "100")
-                // A killed broker is let in again once its session is over.
+                // A killed broker can register again once its session has expired.
                 .property("broker.session.timeout.ms", "4000")
                 .property("broker.heartbeat.interval.ms", "500")
                 .property("transaction.abort.timed.out.transaction.cleanup.interval.ms", "500")
@@ -103,7 +103,7 @@ public final class SharedCluster implements BeforeAllCallback, AfterTestExecutio
         return Waiting.get(StateClients.open(config, true));
     }
 
-    /** Creates a topic as something else would, and waits until the brokers know it. */
+    /** Creates a topic as another program would, and waits until the brokers know it. */
     public void create(NewTopic topic) {
         answer(admin().createTopics(List.of(topic)).all());
         AtomicInteger known = new AtomicInteger();

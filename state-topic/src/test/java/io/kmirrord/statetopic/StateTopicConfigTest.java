@@ -28,7 +28,7 @@ final class StateTopicConfigTest {
     }
 
     @Test
-    void badValuesAreNamed() {
+    void invalidValuesAreReported() {
         StateTopicConfig config = StateTopicConfig.of("a:9092");
         assertThatThrownBy(() -> StateTopicConfig.of(Map.of("sasl.jaas.config", "secret-7")))
                 .hasMessageContaining("bootstrap.servers")

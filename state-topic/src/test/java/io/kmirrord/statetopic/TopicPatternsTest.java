@@ -23,19 +23,19 @@ final class TopicPatternsTest {
         "(a|b), b, true",
         "rd, orders, false"
     })
-    void aNameMatchesItselfAndAPatternWholeNames(String pattern, String topic, boolean matches) {
+    void aNameMatchesItselfAndAPatternMatchesWholeNames(String pattern, String topic, boolean matches) {
         assertThat(TopicPatterns.parse(List.of(pattern)).matches(topic)).isEqualTo(matches);
     }
 
     @Test
-    void thoseThatMatchNothingAreKnown() {
+    void patternsThatMatchNothingAreReported() {
         var patterns = TopicPatterns.parse(List.of("a", "b.*", "c"));
         assertThat(patterns.unmatchedBy(Set.of("a", "bb"))).containsExactly("c");
         assertThat(patterns.literals()).containsExactly("a", "c");
     }
 
     @Test
-    void aPatternThatIsNoneIsNamed() {
+    void anInvalidPatternIsReported() {
         assertThatThrownBy(() -> TopicPatterns.parse(List.of("b", "a(")))
                 .isInstanceOfSatisfying(
                         BadPatternException.class,
@@ -43,11 +43,11 @@ final class TopicPatternsTest {
                 .hasMessageContaining("'a('")
                 .hasMessageContaining("accepted: the name of a topic");
         assertThatThrownBy(() -> TopicPatterns.parse(List.of(" "))).hasMessageContaining("it is empty");
-        // Would take exponential time in an engine that goes back.
+        // Would take exponential time in a backtracking engine.
         assertThatThrownBy(() -> TopicPatterns.parse(List.of("(a)\\1"))).isInstanceOf(BadPatternException.class);
     }
 
-    /** Anybody who may write to the state topic can put one into a mirror's record: no daemon may end by it. */
+    /** Any principal with write access to the state topic can put such a pattern into a mirror's record; it must not crash a daemon. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -56,14 +56,14 @@ final class TopicPatternsTest {
                 "(a?){500}(a?){500}(a?){500}(a?){500}",
                 "a{999999999}"
             })
-    void aPatternThatWouldTakeAllMemoryIsRefused(String pattern) {
+    void aPatternThatWouldExhaustMemoryIsRejected(String pattern) {
         assertThatThrownBy(() -> TopicPatterns.parse(List.of(pattern)))
                 .isInstanceOf(BadPatternException.class)
                 .hasMessageContaining("multiply to more than the supported limit");
     }
 
     @Test
-    void longAndManyPatternsAreRefusedAndManyNamesAreNot() {
+    void tooLongOrTooManyPatternsAreRejectedButManyNamesAreNot() {
         assertThatThrownBy(() -> TopicPatterns.parse(List.of("(".repeat(50_000) + ")".repeat(50_000))))
                 .hasMessageContaining("it has 100000 characters, more than 1000");
         List<String> names = IntStream.range(0, 50_000).mapToObj(i -> "t" + i).toList();
@@ -74,7 +74,7 @@ final class TopicPatternsTest {
                 .hasMessageContaining("exceeds the limit of");
     }
 
-    /** The largest that are accepted fit the stack of any thread. */
+    /** The largest accepted patterns fit the stack of any thread. */
     @Test
     void patternsWithCountsMatch() {
         assertThat(TopicPatterns.parse(List.of("[a-z]{3,5}-[0-9]{4}-[0-9]{2}")).matches("logs-2026-10"))

@@ -18,7 +18,7 @@ final class Waiting {
 
     private Waiting() {}
 
-    /** Returns what a future brings; fails the test with its failure. */
+    /** Returns the result of a future; fails the test with its failure. */
     static <T> T get(CompletableFuture<T> future) {
         try {
             return future.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
@@ -52,7 +52,7 @@ final class Waiting {
         return failure(future).reason();
     }
 
-    /** Returns whether a future fails with a reason, false if it is answered. */
+    /** Returns whether a future fails with a reason, false if it succeeds. */
     static boolean fails(CompletableFuture<?> future, Reason reason) {
         try {
             future.get(LIMIT.toSeconds(), TimeUnit.SECONDS);

@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** The writer of a node's daemon in a process of its own, which can be stopped in the middle of what it does. */
+/** The writer of a node's daemon in a process of its own, which can be suspended at any point. */
 final class WriterProcess implements AutoCloseable {
     private static final int IN_FLIGHT = 20;
     private static final String ACKNOWLEDGED = "acknowledged ";
 
     private final SupervisedProcess process;
 
-    /** Starts one that writes operations of {@link Samples} numbered from 0 on, until it is refused. */
+    /** Starts a process that writes operations of {@link Samples} numbered from 0 on, until it is rejected. */
     WriterProcess(StateTopicConfig config, int nodeId, Path dir) {
         process = SupervisedProcess.start(
                 new JavaCommand("writer", WriterProcess.class.getName(), JavaCommand.ownClassPath())
@@ -56,7 +56,7 @@ final class WriterProcess implements AutoCloseable {
         System.out.println(line);
     }
 
-    /** Everything that it said so far. */
+    /** Returns the output of the process so far. */
     List<String> said() {
         try {
             return Files.readAllLines(process.logFile());
@@ -65,7 +65,7 @@ final class WriterProcess implements AutoCloseable {
         }
     }
 
-    /** How many of its writes it knows to be committed: those of the numbers below. */
+    /** Returns how many writes the process knows to be committed: all with a lower number. */
     int acknowledged() {
         return (int)
                 said().stream().filter(line -> line.startsWith(ACKNOWLEDGED)).count();

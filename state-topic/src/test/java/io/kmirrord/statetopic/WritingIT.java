@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Writers: order, tools, refusals. */
+/** Tests the order of writes, the writers of tools, and rejections. */
 @Tag("push")
 final class WritingIT {
     @RegisterExtension
@@ -51,7 +51,7 @@ final class WritingIT {
     }
 
     @Test
-    void aToolWritesBesideADaemonAndWhatIsUnacceptableIsNamed() {
+    void aToolWritesAlongsideADaemonAndInvalidRecordsAreReported() {
         StateTopicConfig config = SHARED.config("tool");
         try (StateTopic topic = SHARED.open(config);
                 StateWriter tool = StateClients.plainWriter(config, topic);
@@ -68,9 +68,9 @@ final class WritingIT {
         }
     }
 
-    /** The broker's limit is not known here: it says so itself, and only the write that is too large fails. */
+    /** The writer does not know the broker's limit: the broker reports it, and only the oversized write fails. */
     @Test
-    void oneWriteThatTheBrokersRefuseDoesNotTakeTheOthersWithIt() {
+    void aWriteThatTheBrokersRejectDoesNotFailTheOthers() {
         StateTopicConfig config = SHARED.config("limit");
         try (StateTopic topic = SHARED.open(config);
                 StateWriter writer = StateClients.transactionalWriter(config, topic, 1)) {
@@ -91,7 +91,7 @@ final class WritingIT {
     }
 
     @Test
-    void aClosedWriterAndAClosedTopicSaySo() {
+    void aClosedWriterAndAClosedTopicFailWithClosed() {
         StateTopicConfig config = SHARED.config("closed");
         StateTopic topic = SHARED.open(config);
         StateWriter writer = StateClients.transactionalWriter(config, topic, 1);

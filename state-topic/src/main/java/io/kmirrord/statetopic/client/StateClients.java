@@ -21,7 +21,7 @@ public final class StateClients {
     /**
      * Checks the topics, or creates them, and starts to read. Idempotent.
      *
-     * @param create create what is missing; else the future fails with NOT_FOUND
+     * @param create create missing topics; otherwise the future fails with NOT_FOUND
      * @return completes when the view was read to its end once; fails with {@link StateTopicException}
      */
     public static CompletableFuture<StateTopic> open(StateTopicConfig config, boolean create) {
@@ -39,7 +39,7 @@ public final class StateClients {
     }
 
     /**
-     * As {@link #openBriefly}, for what can be read of a topic that exists: partitions without a leader are left out, see
+     * As {@link #openBriefly}, for the readable part of an existing topic: partitions without a leader are left out, see
      * {@link StateTopic#unreadable}.
      */
     public static CompletableFuture<StateTopic> openReadable(StateTopicConfig config) {
@@ -47,10 +47,9 @@ public final class StateClients {
     }
 
     /**
-     * Returns the writer of a daemon: one transactional producer, named after the state topic and the node. It begins
-     * by fencing its predecessor and what of it is still in flight. Writes handed in together go into one
-     * transaction. Errors that may pass are retried until it is closed. While no transaction can be committed, as in an
-     * outage of their coordinator, it writes without them.
+     * Returns the writer of a daemon: one transactional producer, named after the state topic and the node. It first fences its predecessor
+     * and that predecessor's in-flight writes. Writes submitted together go into one transaction. Transient errors are retried until it is
+     * closed. While no transaction can be committed, as in an outage of their coordinator, it writes without them.
      */
     public static StateWriter transactionalWriter(StateTopicConfig config, StateTopic topic, int nodeId) {
         return QueuedWriter.transactional(config, topic, nodeId);

@@ -29,7 +29,7 @@ public final class ExportFormat {
      * First line.
      *
      * @param atMs wall clock of the export
-     * @param records lines that follow: fewer means that the file was cut off
+     * @param records lines that follow: fewer means that the file was truncated
      */
     public record Header(String clusterId, String topic, String topicId, long atMs, int records) {}
 
@@ -72,7 +72,7 @@ public final class ExportFormat {
     /**
      * Reads a first line.
      *
-     * @throws IOException if it is no header of a version that this release reads
+     * @throws IOException if it is not a header of a version that this release reads
      */
     public Header header(String line) throws IOException {
         JsonNode node = mapper.readTree(line);
@@ -89,7 +89,7 @@ public final class ExportFormat {
     /**
      * Reads another line.
      *
-     * @throws IOException if it is no record that this release can read
+     * @throws IOException if it is not a record that this release can read
      */
     public StateRecord record(String line) throws IOException {
         JsonNode node = mapper.readTree(line);

@@ -8,8 +8,8 @@ import io.kmirrord.statetopic.codec.ExportFormat;
 import java.io.IOException;
 
 /**
- * Manifest beside the file of a salvage, which makes it whole: one line of JSON, the same as a line of an export of the state topic, with
- * types and versions. Immutable.
+ * Manifest beside the file of a salvage, which marks it as complete: one line of JSON, the same as a line of an export of the state topic,
+ * with types and versions. Immutable.
  *
  * <pre>
  * {"key":{"type":"Salvage","v":1,"mirror":"west", ...},"value":{"type":"Salvage","v":1,"topic":"orders", ...}}
@@ -30,7 +30,7 @@ public record SalvageManifest(RecordKey.Salvage key, RecordValue.Salvage value) 
         return FORMAT.line(record()) + "\n";
     }
 
-    /** Returns it as the state topic holds it. */
+    /** Returns the manifest as a record of the state topic. */
     public StateRecord record() {
         return new StateRecord(key, value);
     }
@@ -38,7 +38,7 @@ public record SalvageManifest(RecordKey.Salvage key, RecordValue.Salvage value) 
     /**
      * Reads the content of a file.
      *
-     * @throws IOException if it is no manifest that this release can read
+     * @throws IOException if it is not a manifest that this release can read
      */
     public static SalvageManifest parse(String text) throws IOException {
         StateRecord record = FORMAT.record(text);

@@ -93,7 +93,7 @@ final class ProgressCodecTest {
     }
 
     @Test
-    void fieldsOfANewerReleaseAreIgnoredAndOtherVersionsRefused() throws IOException {
+    void fieldsOfANewerReleaseAreIgnoredAndOtherVersionsRejected() throws IOException {
         String record = new String(codec.encode(3, List.of(progress(0)), 1_000).get(0), StandardCharsets.UTF_8);
         assertThat(codec.decode(bytes(record.replace("\"note\"", "\"mood\":{\"x\":[1]},\"note\""))))
                 .containsExactly(progress(0));
