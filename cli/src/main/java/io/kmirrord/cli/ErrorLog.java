@@ -25,13 +25,13 @@ import org.slf4j.spi.SLF4JServiceProvider;
  * to the time of a command. Thread-safe.
  */
 public final class ErrorLog implements SLF4JServiceProvider {
-    /** Selects this provider, although Log4j is on the class path for the daemon. To be called before the first logger is created. */
+    /** Selects this provider, although Log4j is on the class path for the daemon. Must be called before the first logger is created. */
     static void install() {
         System.setProperty("slf4j.provider", ErrorLog.class.getName());
         System.setProperty("slf4j.internal.verbosity", "WARN");
     }
 
-    /** Returns an entry in which no text from outside can forge a line or steer a terminal. */
+    /** Returns a log entry in which external text cannot forge a line or control a terminal. */
     static String entry(String logger, String message, @Nullable Throwable thrown) {
         StringBuilder entry = new StringBuilder(
                         LocalTime.now(ZoneId.systemDefault()).format(DateTimeFormatter.ofPattern("HH:mm:ss")))

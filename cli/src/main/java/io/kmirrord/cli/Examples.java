@@ -10,7 +10,7 @@ final class Examples {
     /**
      * One example.
      *
-     * @param command whose help shows it, such as {@code plan failover}
+     * @param command the command whose help shows it, such as {@code plan failover}
      * @param arguments as typed in a shell after {@code mirrorctl}
      */
     private record Example(String command, String purpose, String arguments) {}

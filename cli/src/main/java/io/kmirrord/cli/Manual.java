@@ -24,7 +24,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 public final class Manual {
     private Manual() {}
 
-    /** Writes {@code man/mirrorctl*.1} and {@code completion/mirrorctl} below the folder that is given. */
+    /** Writes {@code man/mirrorctl*.1} and {@code completion/mirrorctl} below the given directory. */
     public static void main(String[] arguments) throws IOException {
         var dir = Path.of(arguments[0]);
         var pages = Files.createDirectories(dir.resolve("man"));

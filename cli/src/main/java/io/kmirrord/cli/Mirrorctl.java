@@ -38,7 +38,7 @@ public final class Mirrorctl {
         return Context.of(new Console(out, err, Terminal.isThere() ? terminalWidth() : Console.ENDLESS));
     }
 
-    /** Asks {@code stty}, as picocli does for its own use. */
+    /** Queries {@code stty}, as picocli does. */
     private static int terminalWidth() {
         return new CommandLine(CommandSpec.create()).setUsageHelpAutoWidth(true).getUsageHelpWidth();
     }
@@ -48,17 +48,17 @@ public final class Mirrorctl {
         return run(Context.of(console), args);
     }
 
-    /** As {@link #run(Console, String...)}, with an environment that a test makes. */
+    /** Like {@link #run(Console, String...)}, with an environment that a test provides. */
     public static int run(Context context, String... args) {
         CommandLine line = new CommandLine(new Program(context));
-        // Reading the annotations of all commands would take a fifth of the time of one.
+        // Reading the annotations of all commands would take a fifth of a command's run time.
         return Verbs.addNamed(line, args)
                 ? configured(line, context).execute(args)
                 : commandLine(context, root -> {}).execute(args);
     }
 
     /**
-     * Returns the parser of command lines.
+     * Returns the command line parser.
      *
      * @param more adds commands that the package does not have
      */
@@ -85,7 +85,7 @@ public final class Mirrorctl {
                         report(console, failure, parsed.originalArgs().toArray(String[]::new)));
     }
 
-    /** The options of clusters are for commands that talk to one. */
+    /** The cluster options apply only to commands that connect to a cluster. */
     private static int execute(ClusterOptions options, CommandLine.ParseResult parsed) {
         var given = options.given();
         if (parsed.hasSubcommand() && !given.isEmpty()) {
@@ -112,7 +112,7 @@ public final class Mirrorctl {
         return exitCode;
     }
 
-    /** Says it on stderr; returns the exit code. */
+    /** Prints the failure on stderr and returns the exit code. */
     private static int note(Console console, Exception failure) {
         if (failure instanceof CliException refused) {
             console.note("mirrorctl: " + refused.getMessage());

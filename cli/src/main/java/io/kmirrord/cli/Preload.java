@@ -17,7 +17,7 @@ final class Preload {
 
     private Preload() {}
 
-    /** To be called after {@link ErrorLog#install}, because Kafka's classes create loggers. */
+    /** Must be called after {@link ErrorLog#install}, because Kafka's classes create loggers. */
     static void start() {
         // SLF4J warns on stderr if one thread logs while another initializes it.
         LoggerFactory.getILoggerFactory();

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Reports command lines that cannot be read. */
+/** Reports command lines that cannot be parsed. */
 final class Usage {
-    /** Commands and options that end something or agree to a loss: a typo must not lead there. */
+    /** Commands and options that end something or accept data loss. They must never be suggested for a typo. */
     private static final Set<String> NEVER_SUGGESTED = Set.of(
             "delete",
             "stop",
@@ -36,7 +36,7 @@ final class Usage {
 
     private Usage() {}
 
-    /** Reports it; returns the exit code. */
+    /** Reports the failure and returns the exit code. */
     static int report(Console console, ParameterException failure, String... arguments) {
         var command = failure.getCommandLine();
         console.note(String.valueOf(failure.getMessage()));
@@ -65,8 +65,8 @@ final class Usage {
     }
 
     /**
-     * Returns the format that a command line asks for, empty for a table. It is read off the words, as the parser may not have come to
-     * it.
+     * Returns the format that a command line requests, or empty for a table. It is read from the raw arguments, because the parser may not
+     * have reached the option.
      */
     static Optional<OutputFormat> document(String... arguments) {
         var line = "\n" + String.join("\n", arguments).toLowerCase(Locale.ROOT) + "\n";

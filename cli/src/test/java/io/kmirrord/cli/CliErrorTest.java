@@ -45,7 +45,7 @@ final class CliErrorTest {
     }
 
     @Test
-    void theGuideListsThemAll() throws IOException {
+    void theManualListsEveryError() throws IOException {
         Golden.checkPart(GUIDE, BEGIN, END, table());
     }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class ConsoleTest {
     @Test
-    void noNameSteersTheTerminal() {
+    void namesCannotControlTheTerminal() {
         var out = new StringWriter();
         var err = new StringWriter();
         var console = new Console(new PrintWriter(out, true), new PrintWriter(err, true));

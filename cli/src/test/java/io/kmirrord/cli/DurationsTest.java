@@ -20,7 +20,7 @@ final class DurationsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "30", "0s", "-1s", "1.5s", "5 m", "1w", "12345678s"})
-    void anotherFormIsRefused(String text) {
+    void otherFormatsAreRejected(String text) {
         assertThatThrownBy(() -> Durations.parse(text))
                 .hasMessageContaining("'" + text + "'")
                 .hasMessageContaining("30s");

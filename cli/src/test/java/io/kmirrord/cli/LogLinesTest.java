@@ -15,7 +15,7 @@ import org.apache.logging.log4j.message.SimpleMessage;
 import org.junit.jupiter.api.Test;
 import org.slf4j.ILoggerFactory;
 
-/** A name in a message neither forges a line of the log nor steers a terminal: in the log of mirrorctl, and in that of the daemon. */
+/** A name in a message can neither forge a log line nor control a terminal, in the logs of both mirrorctl and the daemon. */
 final class LogLinesTest {
     private static final String FORGED = "a\n2026-10-01T00:00:00.000Z ERROR [main] Main: gone\u001b[2J\u202e";
 
@@ -42,12 +42,12 @@ final class LogLinesTest {
     }
 
     @Test
-    void aNameForgesNoLineOfTheDaemonAndSteersNoTerminal() {
+    void aNameCannotForgeADaemonLogLineOrControlTheTerminal() {
         assertHarmless(logged(thrown), "gone?[2J?");
     }
 
     @Test
-    void aNameForgesNoLineOfMirrorctlAndSteersNoTerminal() {
+    void aNameCannotForgeAMirrorctlLogLineOrControlTheTerminal() {
         assertHarmless(
                 ErrorLog.entry("io.kmirrord.Test", "topic " + FORGED + " is \"odd\"", thrown), "gone\\u001b[2J\\u202e");
     }

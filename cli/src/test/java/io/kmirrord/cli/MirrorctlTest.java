@@ -54,14 +54,14 @@ final class MirrorctlTest {
         "state-export.txt, state export --help",
         "state-import.txt, state import --help"
     })
-    void theHelpIsAsWritten(String golden, String arguments) throws Exception {
+    void theHelpMatchesTheExpectedText(String golden, String arguments) throws Exception {
         assertThat(console.run(arguments.split(" ", -1))).isEqualTo(ExitCode.OK);
         Golden.check("help-" + golden, console.out());
         assertThat(console.err()).isEmpty();
     }
 
     @Test
-    void theVersionNamesTheDestinationsItCanMirrorInto() {
+    void theVersionListsTheSupportedDestinations() {
         assertThat(console.run("--version")).isEqualTo(ExitCode.OK);
         assertThat(console.out()).startsWith("mirrorctl 0.").contains("Kafka 4.1.2, 4.2.2, 4.3.1, 4.4.0");
     }
@@ -94,7 +94,7 @@ final class MirrorctlTest {
                 "create wrong/name --source a:1 --bootstrap-server a:1 -o json",
                 "diff west --only tables --output json"
             })
-    void errorsAreOneDocumentWhereJsonIsAskedFor(String arguments) throws Exception {
+    void errorsAreOneDocumentIfJsonIsRequested(String arguments) throws Exception {
         var exitCode = console.run(arguments.split(" ", -1));
         assertThat(exitCode).as(console.err()).isEqualTo(ExitCode.USAGE);
         var error = new ObjectMapper().readTree(console.out()).path("error");
@@ -111,7 +111,7 @@ final class MirrorctlTest {
     }
 
     @Test
-    void noHintSuggestsWhatEndsSomethingOrAgreesToALoss() {
+    void hintsNeverSuggestDestructiveCommandsOrOptions() {
         for (var typo : List.of("delet", "stopp", "failovr", "promot", "hel", "salvage prun", "state imprt")) {
             assertThat(console.run(typo.split(" ", -1))).isEqualTo(ExitCode.USAGE);
         }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class OutputFormatTest {
     @Test
-    void aNameOfDigitsStaysATextInYaml() {
+    void aNumericNameStaysAStringInYaml() {
         assertThat(OutputFormat.YAML.document(Map.of("topic", "9"))).isEqualTo("topic: \"9\"");
         assertThat(OutputFormat.YAML.document(Map.of("partition", 9))).isEqualTo("partition: 9");
     }

@@ -49,10 +49,10 @@ final class AdminTopics implements TopicLookup {
     /** @throws io.kmirrord.cli.io.CliException BAD_CLIENT_CONFIG */
     AdminTopics(StateTopicConfig config) {
         var properties = new HashMap<String, Object>(config.clientProperties());
-        // A switchover recognizes it by this, and does not move it with the applications.
+        // A switchover recognizes the client by this id, and does not move it with the applications.
         properties.putIfAbsent(AdminClientConfig.CLIENT_ID_CONFIG, "kmirrord-mirrorctl");
         var timeoutMs = (int) config.timeout().toMillis();
-        // Both, since Kafka refuses a limit of the call below that of a request, which the operator's file may set.
+        // Sets both, because Kafka rejects an API timeout below the request timeout, which the operator's file may set.
         properties.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, timeoutMs);
         properties.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, Math.min(timeoutMs, REQUEST_TIMEOUT_MS));
         try {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class ClientErrors {
     private ClientErrors() {}
 
-    /** Returns the exception to throw for the cause of a failed call; one that is nobody's fault is wrapped. */
+    /** Returns the exception to throw for the cause of a failed call. An unexpected cause is wrapped. */
     static RuntimeException of(Throwable cause) {
         if (cause instanceof CliException refused) {
             return refused;
@@ -38,7 +38,7 @@ final class ClientErrors {
         return new IllegalStateException("unexpected: " + cause, cause);
     }
 
-    /** Returns the exception for a client that Kafka refuses to make: something is wrong in its settings. */
+    /** Returns the exception for a client that Kafka cannot create because its settings are invalid. */
     static CliException ofSettings(KafkaException refusal) {
         var cause = root(refusal);
         return CliError.BAD_CLIENT_CONFIG.with(
@@ -47,7 +47,7 @@ final class ClientErrors {
                         : cause.getClass().getSimpleName() + ": " + text(cause));
     }
 
-    /** Returns what is at the bottom of an exception. */
+    /** Returns the root cause of an exception. */
     static Throwable root(Throwable failure) {
         var cause = failure;
         while (cause.getCause() != null) {

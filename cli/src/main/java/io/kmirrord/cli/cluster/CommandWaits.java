@@ -10,14 +10,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Waits for answers. Stateless. */
+/** Waits for responses. Stateless. */
 final class CommandWaits {
     private CommandWaits() {}
 
     /**
-     * Waits for a future that ends by itself; the limit is there against one that does not.
+     * Waits for a future that should complete without help; the limit guards against one that does not.
      *
-     * @throws CliException for what has a number
+     * @throws CliException for failures that have an error code
      */
     static <T> T await(Future<T> future, Duration limit, String what) {
         try {

@@ -69,7 +69,7 @@ public final class Destination implements AutoCloseable {
     /** Topics that this user may not describe. */
     private final Set<String> hidden;
 
-    /** Takes over what it is given: {@link #close} closes it. */
+    /** Takes ownership of its arguments: {@link #close} closes them. */
     public Destination(
             StateTopic topic,
             StateWriter writer,
@@ -125,22 +125,25 @@ public final class Destination implements AutoCloseable {
         hidden = shared.hidden;
     }
 
-    /** Returns the same clients for another thread, whose waits only one mirror's records end early. The caller does not close the result. */
+    /**
+     * Returns the same clients for another thread, whose waits end early only for one mirror's records. The caller does not close the
+     * result.
+     */
     public Destination sharedWith(String mirror) {
         Destination shared = new Destination(this);
         sharers.put(mirror, shared.changes);
         return shared;
     }
 
-    /** Asks the view once it holds everything acknowledged before this call. */
+    /** Queries the view once it contains every record acknowledged before this call. */
     public <T> T readToEnd(Function<StateView, T> question) {
         return CommandWaits.await(topic.readToEnd(question), limit, "reading the state topic");
     }
 
     /**
-     * Asks the view as it stands.
+     * Queries the current view.
      *
-     * @throws io.kmirrord.cli.io.CliException STATE_TOPIC_LOST if it may not be trusted any more
+     * @throws io.kmirrord.cli.io.CliException STATE_TOPIC_LOST if the view can no longer be trusted
      */
     public <T> T read(Function<StateView, T> question) {
         var health = topic.health();
@@ -151,8 +154,8 @@ public final class Destination implements AutoCloseable {
     }
 
     /**
-     * Writes a record for whose key several clients can compete, and returns the value that the key had first. Exactly one of them gets
-     * its own value: they all read the log in the same order, and compaction leaves its last minutes alone.
+     * Writes a record for whose key several clients can compete, and returns the value that the key had first. Exactly one of them gets its
+     * own value: they all read the log in the same order, and compaction does not touch the last minutes of the log.
      */
     public RecordValue claim(StateRecord claim) {
         CompletableFuture<RecordValue> first = new CompletableFuture<>();
@@ -179,14 +182,14 @@ public final class Destination implements AutoCloseable {
         return CommandWaits.await(first, limit, "reading the state topic");
     }
 
-    /** Writes, and returns once it is acknowledged. Any thread may call it. */
+    /** Writes records, and returns once they are acknowledged. Any thread may call it. */
     public void write(List<StateRecord> records) {
         if (!records.isEmpty()) {
             CommandWaits.await(writer.write(records), limit, "writing to the state topic");
         }
     }
 
-    /** Writes records that say of an operation that it failed, if that is possible. Returns its error, to be thrown. */
+    /** Tries to write the records that mark an operation as failed. Returns the operation's error for the caller to throw. */
     public CliException failed(CliException failure, List<StateRecord> records) {
         try {
             write(records);
@@ -196,24 +199,23 @@ public final class Destination implements AutoCloseable {
         return failure;
     }
 
-    /** Waits for the view to change, for a time at most. */
+    /** Waits at most the given time for the view to change. */
     public void awaitChange(Duration atMost) throws InterruptedException {
         changes.poll(atMost.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Returns for how many milliseconds arriving heartbeats have been noted. */
+    /** Returns for how many milliseconds the arrival of heartbeats has been recorded. */
     public long listenedMs() {
         return clock.millis() - openedMs;
     }
 
-    /** Returns when heartbeats arrived here, wall clock by node id; those that were there before are left out. */
+    /** Returns the wall-clock time at which heartbeats arrived on this host, by node id. Heartbeats that already existed are omitted. */
     public Map<Integer, Long> heardMs() {
         return Map.copyOf(heardMs);
     }
 
     /**
-     * Returns the figures of the topics with matching names of a mirror, or of all mirrors for null. None, and a warning, where they
-     * cannot be read.
+     * Returns the progress of the matching topics of a mirror, or of all mirrors for null. If it cannot be read, returns nothing and warns.
      *
      * @param rates whether rates and record sizes are needed besides the newest offsets
      */
@@ -228,7 +230,7 @@ public final class Destination implements AutoCloseable {
         }
     }
 
-    /** As {@link #progress} without rates, for an emergency: what is found within seconds. */
+    /** Like {@link #progress} without rates, for an emergency: returns only the reports that are found within seconds. */
     public Map<PartitionId, PartitionProgress> progressAtHand(String mirror, Predicate<String> wanted) {
         try {
             ProgressNeed need = read(view -> ProgressNeed.of(view, mirror, wanted, false));
@@ -242,7 +244,7 @@ public final class Destination implements AutoCloseable {
         return topic.clusterId();
     }
 
-    /** Returns the topics that there are, see {@link TopicLookup#describe}. */
+    /** Returns the existing topics; see {@link TopicLookup#describe}. */
     public Map<String, DestinationTopic> topics(Collection<String> names) {
         var found = names.isEmpty() ? Map.<String, DestinationTopic>of() : reads.topics(names);
         found.forEach((name, topic) -> {
@@ -292,7 +294,7 @@ public final class Destination implements AutoCloseable {
         return String.valueOf(config.clientProperties().get("bootstrap.servers"));
     }
 
-    /** Returns the node whose daemon coordinates a mirror, {@link DestinationTopic#NO_LEADER} if none does. */
+    /** Returns the node whose daemon coordinates a mirror, {@link DestinationTopic#NO_LEADER} if there is none. */
     public int coordinatorNode(String mirror) {
         return CommandWaits.await(topic.leaders(), limit, "looking up the leaders of the state topic")
                 .getOrDefault(StatePartitions.of(mirror), DestinationTopic.NO_LEADER);
@@ -306,7 +308,7 @@ public final class Destination implements AutoCloseable {
     /**
      * Writes an export to the state topic; returns the number of records.
      *
-     * @param force also if the topic is not empty, or of another cluster
+     * @param force import even if the topic is not empty, or the export is from another cluster
      */
     public int importFrom(Reader in, boolean force) {
         try {
@@ -322,8 +324,8 @@ public final class Destination implements AutoCloseable {
     }
 
     /**
-     * Returns settings of the state topic that are weaker than they should be, records in it that nobody of ours wrote, and what
-     * could not be read so far.
+     * Returns warnings about state topic configs that are too weak, records that kmirrord did not write, and data that could not be read so
+     * far.
      */
     public List<String> warnings() {
         var stats = topic.stats();

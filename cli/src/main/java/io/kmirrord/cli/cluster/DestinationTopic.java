@@ -7,13 +7,13 @@ import java.util.UUID;
 /**
  * Topic of the destination cluster. Immutable.
  *
- * @param leaders node id by partition, {@link #NO_LEADER} for one without
+ * @param leaders node id by partition, or {@link #NO_LEADER}
  * @param replicas by partition; empty if unknown
  */
 public record DestinationTopic(UUID topicId, List<Integer> leaders, List<Replicas> replicas) {
     public static final int NO_LEADER = -1;
 
-    /** A topic that this user may not describe; Kafka gives its id to no topic. */
+    /** A topic that this user may not describe. Kafka never assigns its id to a topic. */
     public static final DestinationTopic HIDDEN = new DestinationTopic(new UUID(0, 0), List.of(), List.of());
 
     /** The size of a partition's ISR, and its replication factor. */

@@ -6,22 +6,22 @@ import java.time.Clock;
 
 /** Opens the destination. Stateless. */
 public interface Destinations {
-    /** Returns whether daemons write heartbeats while a command waits, so that waiting for one tells whether they run. */
+    /** Returns whether daemons write heartbeats while a command waits, so that waiting for one shows whether they are running. */
     default boolean hasLiveHeartbeats() {
         return false;
     }
 
     /**
-     * Connects, checks the state topic, and reads it to its end. Blocks; the caller closes what it gets.
+     * Connects, checks the state topic, and reads it to its end. Blocks; the caller closes the result.
      *
      * @param create create the state topic if there is none
-     * @throws io.kmirrord.cli.io.CliException STATE_TOPIC_MISSING, UNREACHABLE and the like
+     * @throws io.kmirrord.cli.io.CliException STATE_TOPIC_MISSING, UNREACHABLE and similar errors
      */
     Destination open(StateTopicConfig config, boolean create, Clock clock);
 
     /**
-     * As {@link #open}, also where partitions of the state topic have no leader: what lies in them is not known, see {@link
-     * Destination#unreadable}.
+     * Like {@link #open}, but also works if partitions of the state topic have no leader. Their content is then unknown; see
+     * {@link Destination#unreadable}.
      */
     Destination openReadable(StateTopicConfig config, Clock clock);
 

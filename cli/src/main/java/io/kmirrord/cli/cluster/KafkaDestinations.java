@@ -17,10 +17,10 @@ import java.util.function.Supplier;
 /**
  * {@link Destinations} of real clusters.
  *
- * @param notes takes lines for the operator while the destination does not answer
+ * @param notes receives messages for the operator while the destination does not respond
  */
 public record KafkaDestinations(Consumer<String> notes) implements Destinations {
-    /** Without an answer for so long, the reason is searched for. */
+    /** After this time without a response, the cause is diagnosed. */
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     @Override
@@ -46,7 +46,7 @@ public record KafkaDestinations(Consumer<String> notes) implements Destinations 
     private Destination open(Supplier<CompletableFuture<StateTopic>> open, StateTopicConfig config, Clock clock) {
         var opened = new ArrayDeque<AutoCloseable>();
         try {
-            // Connects to nothing yet: what it refuses is wrong in the settings.
+            // Does not connect yet, so a failure means invalid settings.
             var topics = new AdminTopics(config);
             opened.push(topics);
             var topic = await(open.get(), config);

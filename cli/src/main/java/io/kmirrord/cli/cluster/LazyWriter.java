@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens a writer with the first write: its producer asks the cluster for an id, for which a principal that may only read has no
- * right. Thread-safe.
+ * Opens a writer on the first write, because its producer requests a producer id, for which a read-only principal has no permission.
+ * Thread-safe.
  */
 final class LazyWriter implements StateWriter {
     private final Supplier<StateWriter> opening;

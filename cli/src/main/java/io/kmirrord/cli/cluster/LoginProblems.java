@@ -9,7 +9,7 @@ import org.apache.kafka.common.errors.IllegalSaslStateException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 
-/** Names the setting that keeps a client from logging in. Pure. */
+/** Identifies the setting that prevents a client from authenticating. Pure. */
 final class LoginProblems {
     private LoginProblems() {}
 
@@ -32,7 +32,7 @@ final class LoginProblems {
         return CliError.LOGIN_REFUSED.with(why);
     }
 
-    /** The JDK has no public exception types that tell these causes apart. */
+    /** The JDK has no public exception types that distinguish these causes. */
     private static String remedyOfTls(String why) {
         if (why.contains("certification path") || why.contains("trustAnchors")) {
             return "correct ssl.truststore.location in {--command-config}: the truststore must contain the CA that issued the brokers'"

@@ -22,7 +22,7 @@ final class SharedReads {
     private static final Duration AT_HAND = Duration.ofSeconds(3);
     private static final Duration AT_HAND_PER_PARTITION = Duration.ofNanos(100_000);
 
-    /** For the reader to return what it has found. */
+    /** Time for the reader to return its partial result. */
     private static final Duration AT_HAND_ENDING = Duration.ofSeconds(1);
 
     private final TopicLookup lookup;

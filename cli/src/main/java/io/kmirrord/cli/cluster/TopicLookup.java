@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
-/** Asks the destination for topics. Thread-safe. */
+/** Looks up topics on the destination. Thread-safe. */
 public interface TopicLookup extends AutoCloseable {
 
     /**
-     * Returns what there is, by name; a topic that does not exist is left out. One that this user may not describe is
-     * {@link DestinationTopic#HIDDEN}, and the others are not harmed by it. Blocks.
+     * Returns the existing topics by name; a topic that does not exist is left out. One that this user may not describe is
+     * {@link DestinationTopic#HIDDEN}, and does not affect the others. Blocks.
      *
      * @throws io.kmirrord.cli.io.CliException UNREACHABLE
      */
@@ -36,8 +36,8 @@ public interface TopicLookup extends AutoCloseable {
     Set<Integer> fencedBrokers();
 
     /**
-     * Returns the first offset that an open transaction holds back, by partition, -1 where none is open. Partitions whose leader does
-     * not answer are left out. Blocks for some seconds at most.
+     * Returns the first offset that an open transaction holds back, by partition, -1 where none is open. Partitions whose leader does not
+     * respond are left out. Blocks for some seconds at most.
      */
     Map<TopicPartition, Long> openTransactions(Collection<TopicPartition> partitions);
 
@@ -74,7 +74,7 @@ public interface TopicLookup extends AutoCloseable {
     /** Returns the sizes in bytes of the replicas on the given brokers. Those that are not reported are left out. Blocks for some seconds at most. */
     Map<TopicPartition, Long> sizes(Map<TopicPartition, Integer> brokers);
 
-    /** Has the brokers check truncations. One that cannot be checked is {@link Obstacle.Kind#UNKNOWN}. Blocks. */
+    /** Requests that the brokers check truncations. One that cannot be checked is {@link Obstacle.Kind#UNKNOWN}. Blocks. */
     Map<Truncation, Obstacle> obstacles(List<Truncation> truncations);
 
     /**

@@ -52,7 +52,7 @@ final class TruncationObstacles {
 
     private static Obstacle unknown(Throwable failure) {
         Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-        // Only Kafka itself takes the query for a topic name.
+        // Only Kafka itself interprets the query as a topic name.
         boolean older = cause instanceof InvalidTopicException || cause instanceof TopicAuthorizationException;
         return new Obstacle(
                 Obstacle.Kind.UNKNOWN,

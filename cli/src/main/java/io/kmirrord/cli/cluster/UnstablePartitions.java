@@ -15,7 +15,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Finds partitions in which a transaction is open: their last stable offset is below the high watermark. */
 final class UnstablePartitions {
-    /** A leader that does not answer within that time is left out. */
+    /** A leader that does not respond within that time is left out. */
     private static final int LIMIT_MS = 5_000;
 
     private UnstablePartitions() {}
@@ -50,7 +50,7 @@ final class UnstablePartitions {
                 new ListOffsetsOptions(isolation).timeoutMs(LIMIT_MS));
     }
 
-    /** Returns -1 where it is not known. */
+    /** Returns -1 if the offset is unknown. */
     private static long offset(ListOffsetsResult answer, TopicPartition partition) {
         return LogOffsets.offset(answer, partition).orElse(-1L);
     }

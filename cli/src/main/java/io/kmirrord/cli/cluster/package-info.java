@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Destination as commands see it: blocking calls over the state topic and the Admin client, with errors of numbers. */
+/** The commands' access to the destination: blocking calls over the state topic and the Admin client, with numbered errors. */
 @NullMarked
 package io.kmirrord.cli.cluster;
 

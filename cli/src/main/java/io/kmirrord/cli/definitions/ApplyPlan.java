@@ -18,15 +18,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a mirror to its definition, by what {@code create} and {@code config} do. No topic is started, stopped or cut: whoever
- * repeats it cannot undo a failover. Immutable.
+ * Reconciles a mirror with its definition, using the same changes as {@code create} and {@code config}. No topic is started, stopped or
+ * truncated, so a repeated run cannot undo a failover. Immutable.
  */
 public record ApplyPlan(MirrorDefinition wanted) {
 
     /**
-     * Decides.
+     * Computes the plan.
      *
-     * @throws io.kmirrord.cli.io.CliException BAD_SETTINGS, if those of the file do not go with what the mirror has
+     * @throws io.kmirrord.cli.io.CliException BAD_SETTINGS if the file's settings conflict with the mirror's existing ones
      */
     public Plan decide(StateView view, Stamp stamp) {
         Plan plan = ofDefinition(view, stamp);
@@ -84,7 +84,7 @@ public record ApplyPlan(MirrorDefinition wanted) {
                 edit(MirrorsFile.EXCLUDE, present.excludes(), wanted.exclude()));
     }
 
-    /** The order of patterns means nothing. */
+    /** The order of patterns is irrelevant. */
     private static PatternEdit edit(String list, List<String> present, @Nullable List<String> texts) {
         var kept = Objects.requireNonNullElse(texts, present);
         return new PatternEdit(

@@ -13,12 +13,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mirror as a file defines it. What is null the file leaves as it is. Immutable.
+ * A mirror as a file defines it. A null component leaves the existing value unchanged. Immutable.
  *
  * @param source name of a profile, or addresses, as {@code create --source} takes it
  * @param topics names and patterns
- * @param exclude the same, stronger
- * @param settings all that are set, without those that name the source
+ * @param exclude names and patterns, which take precedence
+ * @param settings all that are set, except those that name the source
  */
 public record MirrorDefinition(
         String mirror,
@@ -54,9 +54,9 @@ public record MirrorDefinition(
     }
 
     /**
-     * Returns the settings of the mirror, its source among them.
+     * Returns the settings of the mirror, including its source.
      *
-     * @param present those that it has by now
+     * @param present the mirror's current settings
      */
     Map<String, String> config(Map<String, String> present) {
         var config = new TreeMap<>(settings == null ? present : settings);

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a file of mirrors, and gathers everything that is wrong with it. For one file. */
+/** Reads a file of mirror definitions, and collects all of its errors. One instance per file. */
 public final class MirrorsFile {
     static final String MIRRORS = "mirrors";
     static final String SOURCE = "source";
@@ -34,7 +34,7 @@ public final class MirrorsFile {
 
     private static final List<String> KEYS = List.of(SOURCE, TOPICS, EXCLUDE, SETTINGS, RPO);
     private static final String PATTERNS = "a list of topic names and RE2 patterns of whole names, [] for none";
-    /** Stands for a source that is missing, so that the other settings can be checked. */
+    /** Replaces a missing source, so that the other settings can be checked. */
     private static final String ANY_SOURCE = "missing:1";
 
     private final Set<String> reserved;
@@ -75,7 +75,7 @@ public final class MirrorsFile {
     }
 
     private List<YamlNode> mirrors(YamlNode root) {
-        // An empty file is a mistake more often than it means that there shall be no mirrors.
+        // An empty file is more likely a mistake than a request for no mirrors.
         var mirrors = fields(root, "the file", List.of(MIRRORS)).get(MIRRORS);
         if (mirrors == null) {
             if (root.kind() == Kind.MAP) {
@@ -219,7 +219,7 @@ public final class MirrorsFile {
         }
     }
 
-    /** Returns a scalar; notes what is none. */
+    /** Returns a scalar, or records an error if the node is not one. */
     private String text(YamlNode node, String what, String accepted) {
         if (node.kind() != Kind.TEXT) {
             problem(node, what + " is " + form(node) + "; accepted: " + accepted);
@@ -228,7 +228,7 @@ public final class MirrorsFile {
     }
 
     /**
-     * Returns the values of a map by key; notes what is no map, and keys that are there twice or not known.
+     * Returns the values of a map by key. Records an error if the node is not a map, and for duplicate or unknown keys.
      *
      * @param accepted keys, null for any
      */

@@ -113,7 +113,7 @@ public final class RpoPolicies {
     }
 
     /**
-     * Returns the policy of a reverse mirror. Its own rules win, so that a switch there and back restores its definition.
+     * Returns the policy of a reverse mirror. Its own rules win, so that a switchover in both directions restores its definition.
      *
      * @param back maps the names of the forward mirror's destination to those of the reverse mirror's
      * @param topics of the forward mirror; they replace a pattern that cannot be converted

@@ -19,7 +19,7 @@ import org.yaml.snakeyaml.LoaderOptions;
  *
  * @param line counted from 1
  * @param key in the map that holds the value; empty elsewhere
- * @param text of a scalar, as it is written: also of numbers and of true and false; of an alias its name
+ * @param text of a scalar, as it is written, including numbers and booleans; for an alias, its name
  * @param children values of a map or a list, in order
  */
 public record YamlNode(Kind kind, int line, String key, String text, List<YamlNode> children) {
@@ -82,7 +82,7 @@ public record YamlNode(Kind kind, int line, String key, String text, List<YamlNo
         return documents;
     }
 
-    /** Reads the value whose first token is the present one. */
+    /** Reads the value that starts at the current token. */
     private static YamlNode value(JsonParser parser, String key) throws IOException {
         var line = parser.currentTokenLocation().getLineNr();
         var children = new ArrayList<YamlNode>();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Mirrors as a file in Git defines them: reading it, printing it, and what brings a cluster to it. Pure. */
+/** Mirror definitions in a file under version control: parsing, printing, and reconciling a cluster with them. Pure. */
 @NullMarked
 package io.kmirrord.cli.definitions;
 

@@ -35,7 +35,7 @@ public record Figure(
             return "unknown";
         }
         if (offsets == 0 && certainty != Quantity.Certainty.EXACT) {
-            // Readers take "at least 0" for "nothing".
+            // Readers would interpret "at least 0" as "nothing".
             return "unknown; no record was known to be missing as of " + asOf;
         }
         return (certainty == Quantity.Certainty.EXACT ? "" : "at least ") + Plural.of(offsets, "record") + ", as of "

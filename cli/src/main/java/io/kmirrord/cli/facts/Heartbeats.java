@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Heartbeats of the daemons. One that arrived while the command runs is judged by this host's clock; an older one only
- * by comparing its daemon's clock with this host's, so a command listens for the next one while that is {@link #inDoubt}. Immutable.
+ * Heartbeats of the daemons. One that arrived while the command runs is judged by this host's clock; an older one only by comparing its
+ * daemon's clock with this host's, so a command listens for the next one while that is {@link #inDoubt}. Immutable.
  *
  * @param byNode the newest by node id
- * @param heardMs when one arrived here, by node id, for those that did
+ * @param heardMs the arrival time on this host by node id, for those that arrived during the command
  * @param nowMs of this host
  * @param listenedMs for how long the command has been reading heartbeats
  */
@@ -23,7 +23,7 @@ public record Heartbeats(
     /** A running daemon's next heartbeat arrives within this time. */
     public static final long NEXT_MS = 8_000;
 
-    /** Synchronized clocks differ by less. */
+    /** Synchronized clocks differ by less than this. */
     private static final long TOLERANCE_MS = 1_000;
 
     /** Creates the heartbeats of a command that has just started. */
@@ -49,12 +49,12 @@ public record Heartbeats(
         return heartbeat.atMs() - nowMs > TOLERANCE_MS;
     }
 
-    /** Returns these heartbeats, with what the command has learned since about which daemons run. */
+    /** Returns these heartbeats, updated with later evidence of which daemons are running. */
     public Heartbeats judgedBy(Heartbeats later) {
         return new Heartbeats(byNode, later.heardMs, nowMs, Math.min(later.listenedMs, NEXT_MS));
     }
 
-    /** Returns why the daemon beside a node does not act, empty if it does. */
+    /** Returns why the daemon of a node is not working, or an empty string if it is. */
     public String problem(int node) {
         var heartbeat = byNode.get(node);
         if (heartbeat == null) {
@@ -71,7 +71,7 @@ public record Heartbeats(
         return heartbeat.bridgeLinked() ? "" : "the storage bridge of node " + node + " is not linked";
     }
 
-    /** Returns for how long a node's daemon has reported nothing, 0 while it does, or if it never did. */
+    /** Returns for how long a node's daemon has been silent; 0 if it is reporting or has never reported. */
     public long silentMs(int node) {
         var heartbeat = byNode.get(node);
         var ageMs = heartbeat == null ? 0 : ageMs(node, heartbeat);

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param revision of the definition
  * @param topics newest desired state by topic
- * @param states what is recorded, by topic id and partition
+ * @param states the recorded states, by topic id and partition
  * @param notSynced the skipped items that the daemons last reported, by subject
  * @param verifications the recorded comparisons with the source
  * @param drilled the topics that are stopped for a drill
@@ -43,7 +43,7 @@ public record MirrorSnapshot(
         Set<String> drilled) {
 
     /**
-     * Reads a mirror off the view.
+     * Reads a mirror from the view.
      *
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR
      */
@@ -51,7 +51,7 @@ public record MirrorSnapshot(
         return of(view, List.of(mirror)).get(0);
     }
 
-    /** As {@link #of(StateView, String)}, for several in one pass. */
+    /** Like {@link #of(StateView, String)}, for several mirrors in one pass. */
     public static List<MirrorSnapshot> of(StateView view, List<String> mirrors) {
         var states = new HashMap<String, Map<UUID, NavigableMap<Integer, Recorded>>>();
         mirrors.forEach(mirror -> states.put(mirror, new HashMap<>()));
@@ -95,14 +95,14 @@ public record MirrorSnapshot(
                         : "; closest match: '" + Nearest.to(mirror, names) + "'");
     }
 
-    /** Returns this with other reports of skipped items. */
+    /** Returns a copy with other reports of skipped items. */
     public MirrorSnapshot withReports(Map<String, RecordValue.SyncReport> reports) {
         return new MirrorSnapshot(mirror, definition, revision, topics, states, reports, verifications, drilled);
     }
 
     /**
-     * Returns this without the states that earlier generations left for partitions that no longer exist. A widened mirror topic that
-     * is replicated from scratch has its old id, but fewer partitions.
+     * Returns a copy without the states that earlier generations left for partitions that no longer exist. A widened mirror topic that is
+     * replicated from scratch has its old id, but fewer partitions.
      *
      * @param existing the topics of the mirror's cluster, by name
      */
@@ -134,7 +134,7 @@ public record MirrorSnapshot(
         return topicNames().source(topic).orElse(topic);
     }
 
-    /** Returns the states of a topic, of whatever generation; empty while its id is not known. */
+    /** Returns the states of a topic, of any generation; empty while its id is not known. */
     public NavigableMap<Integer, Recorded> statesOf(@Nullable UUID topicId) {
         var found = topicId == null ? null : states.get(topicId);
         return found == null ? new TreeMap<>() : found;

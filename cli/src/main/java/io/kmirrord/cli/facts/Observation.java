@@ -52,14 +52,14 @@ public record Observation(
     /** The reason why figures from reports are lower bounds. */
     public static final String NOT_QUERIED = "the source was not queried";
 
-    /** A daemon writes progress of each mirror every 10 s; both times are of its own clock. */
+    /** A daemon writes progress of each mirror every 10 s; both times are from its own clock. */
     private static final long REPORTS_MS = 30_000;
 
     public Observation {
         facts = facts.within(topics);
     }
 
-    /** Returns this with another state of the mirror. */
+    /** Returns a copy with another state of the mirror. */
     public Observation with(MirrorSnapshot other) {
         return new Observation(other, progress, heartbeats, topics, minInSync, brokers);
     }
@@ -104,7 +104,10 @@ public record Observation(
         return id == null ? null : progress.get(new PartitionId(facts.mirror(), id, partition));
     }
 
-    /** Returns in UTC since when the source has not responded for one of these partitions; null while it responds to any of their daemons. */
+    /**
+     * Returns the UTC time since which the source has been unreachable for one of these partitions; null while it responds to any of their
+     * daemons.
+     */
     public @Nullable String sourceAwaySince(Evidence evidence) {
         if (evidence.sourceResponds() || evidence.partitions().stream().anyMatch(this::isObserved)) {
             return null;
@@ -222,7 +225,7 @@ public record Observation(
         return newestMs;
     }
 
-    /** Returns the heartbeat of a working daemon. One that is dated in the future may be of a daemon that is long dead. */
+    /** Returns the heartbeat of a working daemon. One that is dated in the future may be from a daemon that stopped long ago. */
     private RecordValue.@Nullable Heartbeat running(int node) {
         RecordValue.Heartbeat heartbeat = heartbeats.byNode().get(node);
         if (heartbeat == null || !heartbeats.problem(node).isEmpty()) {

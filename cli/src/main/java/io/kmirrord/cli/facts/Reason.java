@@ -20,7 +20,7 @@ public final class Reason {
         return topic == null ? hadStates : !ofTopic(desired, hadStates, topic).isEmpty();
     }
 
-    /** Returns why none of a topic's partitions can be served at the destination, empty if it is there. */
+    /** Returns why none of a topic's partitions can be served on the destination; empty if the topic exists. */
     public static String ofTopic(StateView.DesiredTopic desired, boolean hadStates, @Nullable DestinationTopic topic) {
         if (topic == null) {
             return hadStates ? DELETED : "not yet created on the destination";
@@ -33,7 +33,7 @@ public final class Reason {
     }
 
     /**
-     * Returns the reason, empty if there is nothing to say.
+     * Returns the reason, empty if there is nothing to report.
      *
      * @param state newest record, null if there is none
      * @param topic null if the destination has no such topic, which {@link #ofTopic} explains

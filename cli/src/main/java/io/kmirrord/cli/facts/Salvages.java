@@ -12,7 +12,7 @@ public final class Salvages {
     private Salvages() {}
 
     /**
-     * Returns those of a mirror by id; also of one that was deleted.
+     * Returns the salvages of a mirror by id, even if the mirror was deleted.
      *
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR if there is neither the mirror nor a salvage of it
      */
@@ -30,7 +30,7 @@ public final class Salvages {
     }
 
     /**
-     * Returns one.
+     * Returns one salvage.
      *
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR, UNKNOWN_SALVAGE
      */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Facts that are read off the view for operators. Pure. */
+/** Facts for operators that are derived from the view. Pure. */
 @NullMarked
 package io.kmirrord.cli.facts;
 

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 final class AbsentBrokers {
     private AbsentBrokers() {}
 
-    /** Adds the brokers to the settings of a new reverse mirror, and says so. */
+    /** Adds the brokers to the settings of a new reverse mirror, and reports it. */
     static void ignore(Side returned, String mirror, Map<String, String> config, List<String> notes) {
         if (!returned.down().isEmpty()) {
             config.put(MirrorSettings.IGNORED_NODES, ids(returned.down()));

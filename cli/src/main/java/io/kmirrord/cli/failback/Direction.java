@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster that took the selected topics over last, and the cluster that is to mirror them from it. Immutable. */
+/** The cluster that most recently took over the selected topics, and the cluster that will mirror them from it. Immutable. */
 public final class Direction {
     private final Side active;
     private final Side returned;
@@ -141,7 +141,7 @@ public final class Direction {
     }
 
     /**
-     * Works out the direction; it does not matter which of the clusters has the mirror.
+     * Determines the direction; it does not matter which of the clusters has the mirror.
      *
      * @param patterns of the names on the cluster that has the mirror; empty: all topics of the mirror and of its reverse
      * @throws CliException NO_FAILBACK if the state of the clusters does not show exactly one direction

@@ -38,7 +38,7 @@ public record Divergence(List<Tail> tails, Set<String> unused) {
      */
     record Tail(TopicPartition partition, long from, long contactMs, LogOffsets log) {
 
-        /** Returns the first offset to truncate that retention has left. */
+        /** Returns the first offset to truncate that retention has not deleted. */
         long first() {
             return Math.max(from, log.start());
         }
@@ -87,8 +87,8 @@ public record Divergence(List<Tail> tails, Set<String> unused) {
                 }
             }
         }
-        // Each failover is judged on its own: an earlier one may have been a drill, or the stop of a topic that stayed
-        // behind.
+        // Each failover is judged on its own: an earlier one may have been a drill, or the stop of a topic that did not
+        // move.
         Set<String> unused = new HashSet<>();
         direction.pending().stream()
                 .collect(Collectors.groupingBy(topic -> topic.desired().atMs()))
@@ -128,7 +128,7 @@ public record Divergence(List<Tail> tails, Set<String> unused) {
         return tails.stream().map(Tail::partition).toList();
     }
 
-    /** Returns what prevents the truncations, with the results that {@code check} gets from the returned cluster. */
+    /** Returns the obstacles to the truncations, with the results that {@code check} gets from the returned cluster. */
     public TruncationForecast forecast(Side returned, Function<List<Truncation>, Map<Truncation, Obstacle>> check) {
         Map<Truncation, Tail> planned = new HashMap<>();
         for (Tail tail : tails) {
@@ -160,7 +160,7 @@ public record Divergence(List<Tail> tails, Set<String> unused) {
         return tails.stream().mapToLong(tail -> tail.log().end() - tail.first()).sum();
     }
 
-    /** Returns the same as the daemons count it, which includes what retention has deleted. */
+    /** Returns the number of truncated records as the daemons count it, including those that retention has deleted. */
     public long written() {
         return tails.stream().mapToLong(tail -> tail.log().end() - tail.from()).sum();
     }

@@ -105,8 +105,8 @@ public record FailbackPlan(
     }
 
     /**
-     * Returns what the operator still has to confirm, as advice; empty if nothing is missing. The number must match exactly,
-     * so that a cluster whose producers are running is not truncated with a number from an earlier plan.
+     * Returns the missing confirmations, as advice; empty if nothing is missing. The number must match exactly, so that a cluster whose
+     * producers are running is not truncated with a number from an earlier plan.
      */
     private Optional<String> missing(Consent consent) {
         List<String> flags = new ArrayList<>();
@@ -228,7 +228,7 @@ public record FailbackPlan(
                 .withNext(next());
     }
 
-    /** A repeated failback no longer sees what its first run truncated. */
+    /** A repeated failback no longer sees the records that its first run truncated. */
     private List<String> replay() {
         return divergence.records() == 0 && direction.started().isEmpty()
                 ? List.of()

@@ -42,7 +42,7 @@ final class MirrorPairs {
      * Returns the mirror on the returned cluster that reverses a mirror of the active one; empty if one has to be created.
      *
      * @param source the active cluster for the returned cluster's daemons
-     * @param notes takes a note for each mirror that is not used although it had some of the topics
+     * @param notes receives a note for each mirror that is not used although it had some of the topics
      * @throws CliException the error, if the topics belong to several mirrors
      */
     Optional<MirrorSnapshot> reverseOf(MirrorSnapshot forward, String source, CliError error, List<String> notes) {
@@ -89,7 +89,7 @@ final class MirrorPairs {
         return topic.mirror().mirror().equals(mirror.mirror());
     }
 
-    /** Earlier releases merged the reverse mirrors. Such a mirror is given up once all its topics are stopped. */
+    /** Earlier releases merged the reverse mirrors. Such a mirror is abandoned once all its topics are stopped. */
     private Set<String> sharedWithOthers(MirrorSnapshot forward) {
         return reversed(onActive.values().stream().filter(topic -> !isOf(forward, topic))).stream()
                 .map(MirrorTopic::mirror)
@@ -129,8 +129,8 @@ final class MirrorPairs {
     }
 
     /**
-     * Returns the name for a new reverse mirror: the active cluster's for its main mirror, and otherwise that followed by the mirror's.
-     * ACLs and load balancers refer to the name in advance, so it must not depend on the order of the reversals.
+     * Returns the name for a new reverse mirror: the active cluster's name for its main mirror, and otherwise that name followed by the
+     * mirror's name. ACLs and load balancers refer to the name in advance, so it must not depend on the order of the reversals.
      */
     String newName(MirrorSnapshot forward) {
         String cluster = direction.active().name();

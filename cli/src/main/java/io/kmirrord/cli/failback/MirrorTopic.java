@@ -10,7 +10,7 @@ import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A topic of a mirror, in its present generation. Immutable. */
+/** A topic of a mirror, in its current generation. Immutable. */
 record MirrorTopic(MirrorSnapshot mirror, DesiredTopic desired) {
 
     static MirrorTopic newer(MirrorTopic one, MirrorTopic two) {
@@ -52,7 +52,7 @@ record MirrorTopic(MirrorSnapshot mirror, DesiredTopic desired) {
         return mirror.statesOf(desired.topicId());
     }
 
-    /** Returns the first offset that was not replicated before the stop; 0 if nothing is known to have been. */
+    /** Returns the first offset that was not replicated before the stop; 0 if no record is known to be replicated. */
     long lmo(int partition) {
         Position position = position(partition);
         return position == null ? 0 : Math.max(0, position.lmo());

@@ -153,8 +153,8 @@ public record ReverseMirror(
     }
 
     /**
-     * Returns what the reverse mirror is to follow, so that new topics of the active cluster are replicated; nothing while some
-     * topics of the mirror stay behind.
+     * Returns the patterns that the reverse mirror should follow, so that new topics of the active cluster are replicated; none while some
+     * topics of the mirror have not moved.
      */
     private static List<String> followed(
             Direction direction,
@@ -200,7 +200,7 @@ public record ReverseMirror(
                 && !direction.returned().existing().containsKey(forward.sourceName(topic));
     }
 
-    /** Returns what the start requests. A name would be rejected if its topic is missing or started. */
+    /** Returns the patterns that the start requests. A name would be rejected if its topic is missing or started. */
     private static TopicPatterns includes(Direction direction, List<String> followed) {
         List<String> includes = new ArrayList<>(followed);
         includes.removeIf(Names::isTopic);
@@ -232,7 +232,7 @@ public record ReverseMirror(
                 .toList();
     }
 
-    /** With a prefix, a pattern that is converted there and back can have another spelling than the operator gave it. */
+    /** With a prefix, a pattern that is converted in both directions can differ in spelling from the operator's original. */
     private static List<String> originals(
             List<String> converted,
             MirrorSnapshot forward,
@@ -399,7 +399,7 @@ public record ReverseMirror(
         }
     }
 
-    /** Returns the matching topics that the mirror's destination had of its own while it was the standby. */
+    /** Returns the matching local topics that the mirror's destination had while it was the standby. */
     private static Stream<String> localTopics(MirrorSnapshot mirror) {
         return mirror.notSynced().values().stream()
                 .flatMap(report -> report.skipped().stream())

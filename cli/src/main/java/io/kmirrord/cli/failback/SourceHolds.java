@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * @param listeners whose clients can be moved
  */
 public record SourceHolds(Map<UUID, Hold> holds, long lastAttempt, Set<String> listeners) {
-    /** Of a cluster that has never had a state topic. */
+    /** The holds of a cluster that has never had a state topic. */
     public static final SourceHolds NONE = new SourceHolds(Map.of(), 0, Set.of());
 
     /**
@@ -51,7 +51,7 @@ public record SourceHolds(Map<UUID, Hold> holds, long lastAttempt, Set<String> l
         return new SourceHolds(holds, attempts.getMax(), listeners);
     }
 
-    /** Returns an attempt above all earlier ones, also if this host's clock is late. */
+    /** Returns an attempt above all earlier ones, even if this host's clock is behind. */
     public long nextAttempt(long nowMs) {
         return Math.max(nowMs, lastAttempt + 1);
     }

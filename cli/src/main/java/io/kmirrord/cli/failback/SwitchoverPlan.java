@@ -39,7 +39,7 @@ public record SwitchoverPlan(
         List<String> mirrored) {
 
     /**
-     * Decides.
+     * Computes the plan.
      *
      * @param patterns empty: all topics of the mirror
      * @param profile the destination for the source's daemons

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Errors of commands, by a number that never changes. KM1xxx is usage, KM2xxx refused, KM3xxx permission, KM4xxx
- * unreachable, KM5xxx out of time, KM6xxx not level with the source; the exit code follows from that.
+ * Command errors, each with a number that never changes. KM1xxx is usage, KM2xxx rejected, KM3xxx permission, KM4xxx unreachable, KM5xxx
+ * timeout, and KM6xxx not caught up with the source. The category determines the exit code.
  */
 public enum CliError {
     BAD_NAME(1001, "invalid mirror name: %s", "choose a name of 1 to 100 of the characters a-z A-Z 0-9 . _ -"),
@@ -344,17 +344,17 @@ public enum CliError {
         };
     }
 
-    /** Returns what it says, with %s for what differs from case to case. */
+    /** Returns the message template, with %s for each variable part. */
     public String text() {
         return text;
     }
 
-    /** Returns what an operator does about it. */
+    /** Returns the remedy for the operator. */
     public String remedy() {
         return CliException.withDefaults(VALUE.matcher(remedy).replaceAll("$2"));
     }
 
-    /** Returns the same for a request whose options are unknown, with words in capitals where they belong. */
+    /** Returns the remedy for a request whose options are unknown, with uppercase placeholders in their place. */
     public String remedyWithPlaceholders() {
         return CliException.withDefaults(VALUE.matcher(remedy)
                 .replaceAll("$2")
@@ -362,7 +362,7 @@ public enum CliError {
                 .replace(CliException.STOP_OPTIONS, " OPTIONS"));
     }
 
-    /** Returns the exception, with the values that the text wants. */
+    /** Returns the exception, with the values for the message template. */
     public CliException with(@Nullable Object... values) {
         String filled = VALUE.matcher(remedy)
                 .replaceAll(value ->
@@ -370,7 +370,7 @@ public enum CliError {
         return withRemedy(filled, values);
     }
 
-    /** As {@link #with}, with a remedy made for the case. */
+    /** Like {@link #with}, with a remedy for the specific case. */
     public CliException withRemedy(String fitting, @Nullable Object... values) {
         return new CliException(this, String.format(Locale.ROOT, text, values), fitting);
     }

@@ -67,32 +67,32 @@ public final class CliException extends RuntimeException {
         this.recovery = recovery;
     }
 
-    /** Returns the same with another remedy. */
+    /** Returns a copy with another remedy. */
     public CliException withRemedy(String other) {
         return error == null ? this : new CliException(error, detail, other, reason, recovery);
     }
 
-    /** Returns the same with a further sentence in its remedy. */
+    /** Returns a copy with a further sentence in its remedy. */
     public CliException withAdvice(String sentence) {
         return withRemedy(remedy + ". " + sentence);
     }
 
-    /** Returns the same with a text before its remedy. */
+    /** Returns a copy with a text before its remedy. */
     public CliException withRemedyAfter(String text) {
         return withRemedy(text + remedy);
     }
 
-    /** Returns the same with a value for a placeholder of the remedy, unless it already has one. */
+    /** Returns a copy with a value for a placeholder of the remedy, unless it already has one. */
     public CliException filling(String placeholder, String value) {
         return withRemedy(remedy.replace(placeholder, value));
     }
 
-    /** Returns the same with commands for these patterns; for all topics if there are none. */
+    /** Returns a copy with commands for these patterns; for all topics if there are none. */
     public CliException selecting(List<String> patterns) {
         return filling(Commands.TOPICS, Commands.topics(patterns));
     }
 
-    /** Returns the same as an error of a named cluster; see {@link Commands#on}. */
+    /** Returns a copy as an error of a named cluster; see {@link Commands#on}. */
     public CliException on(String cluster) {
         return error == null
                 ? new CliException(exitCode, Commands.on(cluster, detail), getCause())
@@ -106,12 +106,12 @@ public final class CliException extends RuntimeException {
                 .replace(CONFIG, "--command-config");
     }
 
-    /** Returns the same with the origin of the invalid value, such as a field of a request, before its message. */
+    /** Returns a copy with the origin of the invalid value, such as a field of a request, before its message. */
     public CliException in(String origin) {
         return error == null ? this : new CliException(error, origin + ": " + detail, remedy, reason, recovery);
     }
 
-    /** Returns the same with a coordinator's code, which is text because a later release can add codes. */
+    /** Returns a copy with a coordinator's code, which is text because a later release can add codes. */
     public CliException withReason(@Nullable String code) {
         return error == null ? this : new CliException(error, detail, remedy, code, recovery);
     }
@@ -133,7 +133,7 @@ public final class CliException extends RuntimeException {
         return exitCode;
     }
 
-    /** Returns what is refused, null if it has no number. */
+    /** Returns the error, or null if the failure has no number. */
     public @Nullable CliError error() {
         return error;
     }
@@ -143,7 +143,7 @@ public final class CliException extends RuntimeException {
         return detail;
     }
 
-    /** Returns what to do, empty if the message says it. */
+    /** Returns the remedy; empty if the message includes it. */
     public String remedy() {
         return withDefaults(remedy);
     }

@@ -5,15 +5,15 @@ import io.kmirrord.statemachine.settings.Printable;
 import java.io.PrintWriter;
 
 /**
- * Output streams of commands: results go to {@code out}, everything else to {@code err}. Control characters are written as escapes:
- * a name from a source, a record or an argument must not steer the terminal.
+ * Output streams of commands: results go to {@code out}, everything else to {@code err}. Control characters are written as escapes: a name
+ * from a source, a record or an argument must not control the terminal.
  *
  * @param width characters of a line; {@link #ENDLESS} without a terminal
  */
 public record Console(PrintWriter out, PrintWriter err, int width) {
     public static final int ENDLESS = Integer.MAX_VALUE;
 
-    /** Streams that no terminal shows. */
+    /** Creates a console without a terminal. */
     public Console(PrintWriter out, PrintWriter err) {
         this(out, err, ENDLESS);
     }
@@ -23,13 +23,13 @@ public record Console(PrintWriter out, PrintWriter err, int width) {
         return width != ENDLESS;
     }
 
-    /** A result, flushed. Tables are fitted to the terminal; documents are for programs and stay as they are. */
+    /** Prints a result and flushes it. Tables are fitted to the terminal; documents are for programs and stay as they are. */
     public void result(OutputFormat format, String text) {
         out.println(format.isDocument() ? Printable.lines(text) : LineWrap.of(text, width));
         out.flush();
     }
 
-    /** A line of progress or advice, flushed. */
+    /** Prints a line of progress or advice and flushes it. */
     public void note(String line) {
         err.println(LineWrap.of(line, width));
         err.flush();

@@ -51,12 +51,12 @@ public final class Durations {
                 return time;
             }
         } catch (DateTimeParseException | ArithmeticException e) {
-            // Answered below, as a time in the future is.
+            // Rejected below, like a time in the future.
         }
         throw CliError.BAD_TIME.with(text, utc(nowMs));
     }
 
-    /** Returns a duration in its largest unit that loses little, such as 90 s, 12 min. */
+    /** Returns a duration in the largest unit that loses little precision, such as 90 s or 12 min. */
     public static String text(long millis) {
         if (millis < SECOND) {
             return millis + " ms";
@@ -67,12 +67,12 @@ public final class Durations {
         return millis < 2 * HOUR ? millis / MINUTE + " min" : millis / HOUR + " h";
     }
 
-    /** Returns a lag in time as tables show it: 0 for what is level, - for what is not known. */
+    /** Returns a time lag as tables show it: 0 if caught up, - if unknown. */
     public static String behind(@Nullable Long lagMs) {
         return lagMs == null ? "-" : lagMs == 0 ? "0" : text(lagMs);
     }
 
-    /** Returns a wall clock in UTC, whole seconds. */
+    /** Returns a wall-clock time in UTC, in whole seconds. */
     public static String utc(long epochMillis) {
         return Instant.ofEpochMilli(epochMillis).truncatedTo(ChronoUnit.SECONDS).toString();
     }

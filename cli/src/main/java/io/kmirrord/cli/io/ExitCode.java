@@ -9,15 +9,15 @@ public final class ExitCode {
     public static final int INTERNAL = 1;
     /** The command line is wrong. */
     public static final int USAGE = 2;
-    /** The command is refused in the present state of the mirror or the cluster. */
+    /** The command is rejected in the current state of the mirror or the cluster. */
     public static final int REFUSED = 3;
     /** A file or cluster denies access. */
     public static final int PERMISSION = 4;
-    /** A cluster, a repository or a process does not answer. */
+    /** A cluster, a repository or a process does not respond. */
     public static final int UNREACHABLE = 5;
-    /** The end was not reached in time. */
+    /** The operation did not complete in time. */
     public static final int TIMEOUT = 6;
-    /** Some of it was done; the list is on stdout. */
+    /** The operation was partly done; the list is on stdout. */
     public static final int PARTIAL = 7;
     /** A promotion would have left something behind, so nothing was changed. */
     public static final int LAGGING = 8;

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * Pure.
  */
 final class LineWrap {
-    /** Two spaces stand before a column of a table. */
+    /** Two spaces precede a column of a table. */
     private static final String GAP = "  ";
 
     /** Half of a pasted command would run. The terminal wraps such a line without a line break. */
@@ -24,7 +24,7 @@ final class LineWrap {
 
     private LineWrap() {}
 
-    /** Returns the printable text, with lines of at most so many characters; a longer word or command has a line of its own. */
+    /** Returns the printable text, with lines of at most the given width; a longer word or command has a line of its own. */
     static String of(String text, int width) {
         // Only a line feed ends a line: a carriage return must be escaped.
         String whole = text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
@@ -63,7 +63,7 @@ final class LineWrap {
         return text + rest;
     }
 
-    /** Returns where the last column begins, if at least half a line is left for it; otherwise two more than the line is indented. */
+    /** Returns the start of the last column, if at least half a line is left for it; otherwise the line's indentation plus two. */
     private static int indent(String line, int width) {
         var column = line.lastIndexOf(GAP);
         if (column > 0

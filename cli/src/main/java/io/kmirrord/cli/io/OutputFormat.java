@@ -27,7 +27,7 @@ public enum OutputFormat {
         };
     }
 
-    /** As it is written on the command line. */
+    /** Returns the name as it is written on the command line. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -12,7 +12,7 @@ public final class Sizes {
 
     private Sizes() {}
 
-    /** Returns a number of bytes in its largest decimal unit, such as 1.2 MB; - for one that is not known. */
+    /** Returns a number of bytes in its largest decimal unit, such as 1.2 MB; - if unknown. */
     public static String text(@Nullable Long bytes) {
         if (bytes == null) {
             return "-";

@@ -12,12 +12,12 @@ public interface Terminal {
     /** Prompts, and returns what was typed: an empty string at end of input. Empty only without a terminal, as in a script. */
     Optional<String> ask(String question);
 
-    /** Returns whether this process has one: both its input and its output are a terminal. */
+    /** Returns whether both the input and the output of this process are a terminal. */
     static boolean isThere() {
         return console().isPresent();
     }
 
-    /** Returns that of this process. */
+    /** Returns the terminal of this process. */
     static Terminal ofThisProcess() {
         return question -> console()
                 // Ctrl-D declines the prompt. It must not look like a script, which proceeds.
@@ -25,12 +25,12 @@ public interface Terminal {
     }
 
     private static Optional<Console> console() {
-        // From Java 22 on there is a console without a terminal too, unless it is this one.
+        // From Java 22 on, a console exists even without a terminal, unless this provider is selected.
         System.setProperty("jdk.console", "java.base");
         return Optional.ofNullable(System.console()).filter(Terminal::isInteractive);
     }
 
-    /** The property above has no effect if the JVM has already created its console, so Java 22 and later are asked directly. */
+    /** The property above has no effect if the JVM has already created its console, so Java 22 and later are queried directly. */
     private static boolean isInteractive(Console console) {
         if (Runtime.version().feature() < 22) {
             return true;

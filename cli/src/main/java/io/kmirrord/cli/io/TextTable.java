@@ -15,7 +15,7 @@ public final class TextTable {
         rows.add(List.of(header));
     }
 
-    /** One value per column; a name with an end of line stays in its row. */
+    /** Adds a row with one value per column. A name with a line break stays in its row. */
     public TextTable row(Object... values) {
         if (values.length != rows.get(0).size()) {
             throw new IllegalArgumentException(

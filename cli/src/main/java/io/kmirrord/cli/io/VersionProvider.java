@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.Properties;
 import picocli.CommandLine.IVersionProvider;
 
-/** Output of {@code --version}: this build, and the broker lines that it can mirror into. */
+/** Output of {@code --version}: this build, and the Kafka versions that it can mirror into. */
 public final class VersionProvider implements IVersionProvider {
     @Override
     public String[] getVersion() {
@@ -19,7 +19,7 @@ public final class VersionProvider implements IVersionProvider {
         };
     }
 
-    /** Returns the version of this build, as Maven has it. */
+    /** Returns the Maven version of this build. */
     public static String ofBuild() {
         return property("version");
     }

@@ -15,15 +15,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes a mirror of a flow.
+ * Converts a flow to a mirror.
  *
- * @param cycles the prefix of the source's topics that were copied from the target, if there are any
+ * @param cycles the prefix of the source's topics that were replicated from the target, if there are any
  * @param names of the mirror's topics
- * @param notes what an operator must know is added to them
+ * @param notes receives notes for the operator
  */
 record FlowConversion(
         Mm2Properties properties, Flow flow, Optional<String> cycles, TopicNames names, List<String> notes) {
-    /** Those of MirrorMaker 2 itself, which it never copies, or which mean nothing without it. */
+    /** MirrorMaker 2's own topics, which it never replicates, or which are meaningless without it. */
     private static final List<String> OWN_TOPICS =
             List.of("mm2.*\\.internal", ".*\\.checkpoints\\.internal", "heartbeats", ".*\\.heartbeats");
 
@@ -105,7 +105,7 @@ record FlowConversion(
         seconds("sync.group.offsets.interval.seconds", "groups.sync.interval.ms", settings);
     }
 
-    /** MirrorMaker 2 copies the rights on its topics, but for those to write. */
+    /** MirrorMaker 2 replicates the ACLs of its topics, except for write permissions. */
     private void acls(List<String> topics, List<String> excludes, Map<String, String> settings) {
         boolean scheduled = !properties
                 .ofFlow(flow, "sync.topic.acls.interval.seconds", "acls.sync.interval.ms")
@@ -157,7 +157,7 @@ record FlowConversion(
         }
     }
 
-    /** Returns the patterns, and notes in what they differ. */
+    /** Returns the patterns, and adds a note for each difference in meaning. */
     private List<String> patterns(String list, String text) {
         return Mm2Properties.list(text).stream()
                 .map(JavaPattern::of)

@@ -10,15 +10,15 @@ import java.util.regex.Pattern;
 /**
  * Converts a Java regular expression of MirrorMaker 2 to a topic pattern. Immutable.
  *
- * @param text to write down. One that RE2 does not know stays as it is, so that nobody can apply it before it is replaced
- * @param remark in what it differs, empty if it means the same
+ * @param text the pattern to print. One that RE2 does not support stays unchanged, so that it cannot be applied before it is replaced
+ * @param remark how it differs, empty if it means the same
  */
 record JavaPattern(String text, String remark) {
-    /** Classes within classes and their intersections: RE2 reads them as something else, without a word. */
+    /** Nested character classes and their intersections, which RE2 silently interprets differently. */
     private static final Pattern NESTED = Pattern.compile("\\[[^\\]]*(\\[|&&)");
 
     private static final Pattern FLAG = Pattern.compile("\\(\\?[a-z]+\\)");
-    /** Means nothing in Java, and RE2 refuses it. */
+    /** Has no effect in Java, and RE2 rejects it. */
     static final String REFUSED = "(?=)";
 
     static JavaPattern of(String pattern) {

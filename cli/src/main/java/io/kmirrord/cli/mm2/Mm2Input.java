@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * @param labels by key of {@code values}, its place in the operator's file; a derived value has none
  * @param settled by label, the result for places of the file that have no key in {@code values}
  * @param aliases by cluster name in {@code values}, the alias that MirrorMaker 2 used, where it differs
- * @param notes what the operator must know about the translation, by target cluster
+ * @param notes notes for the operator about the translation, by target cluster
  */
 record Mm2Input(
         Map<String, String> values,

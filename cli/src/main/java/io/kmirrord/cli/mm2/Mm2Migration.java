@@ -17,12 +17,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The mirrors that do what MirrorMaker 2 does for one cluster. Immutable.
+ * The mirrors that replace MirrorMaker 2 for one cluster. Immutable.
  *
  * @param target alias of the cluster that the mirrors belong to
  * @param profiles text of each source profile, by name
- * @param notes what an operator must know
- * @param properties what becomes of every property of the file, by key
+ * @param notes notes for the operator
+ * @param properties the result for every property of the file, by key
  */
 public record Mm2Migration(
         String target,
@@ -55,8 +55,8 @@ public record Mm2Migration(
      * Converts the properties of the dedicated mode.
      *
      * @param file its name, for messages
-     * @param wanted the alias of the target; empty if the flows of the file have but one
-     * @throws io.kmirrord.cli.io.CliException BAD_FILE, if no flow leads there, or to several clusters
+     * @param wanted the alias of the target; empty if the flows of the file have only one
+     * @throws io.kmirrord.cli.io.CliException BAD_FILE, if no flow leads to the target, or the flows lead to several clusters
      */
     public static Mm2Migration of(String file, Map<String, String> values, Optional<String> wanted) {
         return convert(file, "", Mm2Input.dedicated(values), wanted, false);

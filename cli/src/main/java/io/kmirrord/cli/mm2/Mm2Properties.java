@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Properties of MirrorMaker 2, and what becomes of each. For one thread. */
+/** Properties of MirrorMaker 2, and the conversion result of each. For one thread. */
 final class Mm2Properties {
     static final String NAMES = "names of mirrors and source profiles";
 
@@ -27,7 +27,7 @@ final class Mm2Properties {
         this.values = new TreeMap<>(values);
     }
 
-    /** A direction of copying, from one cluster to another, by their aliases. */
+    /** A direction of replication, from one cluster to another, by their aliases. */
     record Flow(String source, String target) {
         boolean isReverseOf(Flow other) {
             return source.equals(other.target) && target.equals(other.source);
@@ -96,15 +96,15 @@ final class Mm2Properties {
     }
 
     /**
-     * Takes a property of a flow over: its own value, or else the one for all flows.
+     * Converts a property of a flow: its own value, or else the one for all flows.
      *
-     * @param where it goes, for the operator
+     * @param where its new location, for the operator
      */
     Optional<String> ofFlow(Flow flow, String key, String where) {
         return take(List.of(flow.prefix() + key, key), PropertyResult.takenOver(where));
     }
 
-    /** Takes over the alias that replaces the source's name in topic names, with the precedence of MirrorMaker 2. */
+    /** Converts the alias that replaces the source's name in topic names, with the precedence of MirrorMaker 2. */
     Optional<String> sourceAlias(Flow flow, String where) {
         return take(
                 List.of(flow.prefix() + Connector.SOURCE_ALIAS, flow.source() + ".alias", Connector.SOURCE_ALIAS),
@@ -116,7 +116,7 @@ final class Mm2Properties {
         take(List.of(flow.prefix() + key, key), result);
     }
 
-    /** Takes a property of the clients of a source over: the most special value that there is. */
+    /** Converts a client property of a source, using the most specific value. */
     Optional<String> ofSource(Flow flow, String key, String where) {
         return take(sourceKeys(flow, key), PropertyResult.takenOver(where));
     }
@@ -150,7 +150,7 @@ final class Mm2Properties {
             if (key.equals(found.get(0))) {
                 fates.put(key, result);
             } else {
-                // Another flow may have taken it.
+                // Another flow may have converted it.
                 fates.putIfAbsent(key, PropertyResult.notNeeded(found.get(0) + " overrides it"));
             }
         }
@@ -166,7 +166,7 @@ final class Mm2Properties {
         return value;
     }
 
-    /** Returns what becomes of every property, by key. */
+    /** Returns the conversion result of every property, by key. */
     Map<String, PropertyResult> fates(UnconvertedProperties leftovers) {
         values.forEach((key, value) -> fates.computeIfAbsent(key, missing -> leftovers.of(key, value.trim())));
         return fates;

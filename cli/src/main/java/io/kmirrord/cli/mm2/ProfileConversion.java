@@ -37,7 +37,7 @@ final class ProfileConversion {
     private final List<String> notes;
     private final List<String> lines = new ArrayList<>();
 
-    /** @param notes what an operator must know is added to them */
+    /** @param notes receives notes for the operator */
     ProfileConversion(Mm2Properties properties, Flow flow, List<String> notes) {
         this.properties = properties;
         this.flow = flow;

@@ -4,10 +4,10 @@ package io.kmirrord.cli.mm2;
 /**
  * Result of the conversion of one property of MirrorMaker 2. Immutable.
  *
- * @param text where it went, or why it did not
+ * @param text its new location, or why it was not converted
  */
 public record PropertyResult(Kind kind, String text) {
-    /** Kinds, in the order in which an operator should read of them. */
+    /** Kinds of results, in the order in which an operator should read them. */
     public enum Kind {
         NO_EQUIVALENT("no equivalent"),
         TAKEN_OVER("converted"),

@@ -28,8 +28,8 @@ final class Secrets {
     private Secrets() {}
 
     /**
-     * Returns how to name each property of a file. A line of a multiline secret that lacks its backslash is parsed as a
-     * property, so what does not look like one is named by its line number.
+     * Returns how to name each property of a file. A line of a multiline secret that lacks its backslash is parsed as a property, so a key
+     * that does not look like a property is named by its line number.
      */
     static Map<String, String> labels(String text, Map<String, String> properties) {
         Map<String, Integer> numbers = new HashMap<>();

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Says why a property of MirrorMaker 2 was not taken over. Immutable.
+ * Explains why a property of MirrorMaker 2 was not converted. Immutable.
  *
- * @param target the cluster that mirrors are made for
- * @param flows those that lead to it
+ * @param target the cluster for which mirrors are created
+ * @param flows the flows that lead to it
  */
 record UnconvertedProperties(String target, List<Flow> flows, List<String> clusters) {
     private static final PropertyResult OFFSETS =
@@ -28,7 +28,7 @@ record UnconvertedProperties(String target, List<Flow> flows, List<String> clust
     private static final PropertyResult LAG =
             PropertyResult.notNeeded("the daemons measure replication lag: mirrorctl list, docs/operate/metrics.md");
 
-    /** By key; an asterisk at the end stands for the rest of the key. The first one that fits holds. */
+    /** Rules by key; a trailing asterisk matches the rest of the key. The first match applies. */
     private static final Map<String, PropertyResult> RULES = new LinkedHashMap<>();
 
     static {

@@ -61,7 +61,7 @@ public record Change(
         this(call, options, name, mirror, stamp, UnaryOperator.identity());
     }
 
-    /** Decides on the newest view, writes what has nothing to wait for, and returns the plan. */
+    /** Computes the plan from the newest view, writes it, and returns it. For changes that have nothing to wait for. */
     public Plan settle(Destination destination, Function<StateView, Plan> decide) {
         var plan = destination.readToEnd(decide);
         write(destination, plan);
@@ -69,7 +69,7 @@ public record Change(
         return plan;
     }
 
-    /** Decides on the newest view, and carries it out. */
+    /** Computes the plan from the newest view, and carries it out. */
     public ChangeReport run(Destination destination, Function<StateView, Plan> decide) {
         var plan = destination.readToEnd(decide);
         if (options.dryRun()) {
@@ -89,7 +89,7 @@ public record Change(
                         + "` to see its progress");
     }
 
-    /** Starts a wait; {@code goesOn} is said if the operator interrupts it. */
+    /** Starts a wait; {@code goesOn} is printed if the operator interrupts it. */
     public Waiter waiter(Destination destination, String goesOn) {
         return new Waiter(
                 destination,
@@ -100,7 +100,7 @@ public record Change(
                 goesOn);
     }
 
-    /** Writes the plan, and makes sure that no other command's revision of the mirror won over it. */
+    /** Writes the plan, and verifies that no other command's revision of the mirror has superseded it. */
     public void write(Destination destination, Plan plan) {
         if (StateQuota.limits(name, plan)) {
             destination.read(view -> StateQuota.of(view, mirror, stamp.nowMs())).require();
@@ -128,7 +128,7 @@ public record Change(
     /**
      * Waits for the goals of a plan that was written.
      *
-     * @param settled what is known without waiting
+     * @param settled the results that are known without waiting
      */
     public ChangeReport await(
             Destination destination,

@@ -62,7 +62,7 @@ public record Consent(boolean yes, Terminal terminal) {
     }
 
     /**
-     * Shows an effect and has the mirror's name typed. Returns false if there is no terminal.
+     * Shows an effect and prompts for the mirror's name. Returns false if there is no terminal.
      *
      * @throws io.kmirrord.cli.io.CliException NOT_AGREED
      */

@@ -15,7 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
-/** Tells the operator how long the compacted topics of a failover or drill can still continue with only the difference. Sends no request. */
+/** Notifies the operator how long the compacted topics of a failover or drill can still resume incrementally. Sends no request. */
 final class DeadlineNotice {
     private static final long WEEK_MS = Duration.ofDays(7).toMillis();
 

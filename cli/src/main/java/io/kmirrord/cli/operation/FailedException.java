@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.operation;
 
-/** A request to the daemons that did not succeed. It may have taken effect all the same. */
+/** A request to the daemons that did not succeed. It may still have taken effect. */
 public final class FailedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

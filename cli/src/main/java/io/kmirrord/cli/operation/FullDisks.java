@@ -35,7 +35,7 @@ final class FullDisks {
                                         + "; free disk space, or lower disk.floor.bytes in bridge.properties and restart the broker"));
     }
 
-    /** Returns the directories of a running mirror, for a command that has waited in vain. */
+    /** Returns the directories of a running mirror, for a command whose wait has timed out. */
     static Optional<String> of(StateView view, String mirror) {
         return Optional.ofNullable(view.newestSyncReports(mirror).get(MirrorReports.DISKS))
                 .map(report -> report.skipped().stream().map(Skipped::name).toList())

@@ -38,7 +38,7 @@ public record Invocation(
         Consumer<String> notes,
         boolean interactive,
         boolean quiet) {
-    /** More than clocks of hosts differ by: beyond it a heartbeat is of a host without a clock. */
+    /** Exceeds any normal clock skew between hosts. A heartbeat beyond it is from a host without a working clock. */
     private static final long CLOCKS_MS = 3_600_000;
 
     public Invocation(
@@ -96,7 +96,7 @@ public record Invocation(
         return destination;
     }
 
-    /** Says which daemons would not carry out what is requested. */
+    /** Reports the daemons that would not carry out the request. */
     private void noteIdleDaemons(Destination destination) {
         var idle = new TreeMap<String, Integer>();
         destination
@@ -107,9 +107,9 @@ public record Invocation(
     }
 
     /**
-     * Opens what can be read of the destination, as in an outage.
+     * Opens the readable part of the destination's state, as in an outage.
      *
-     * @param mirror that must be among it, empty for none
+     * @param mirror that must be readable, empty for none
      * @throws CliException LEADERLESS
      */
     public Destination openReadable(Optional<String> mirror) {
@@ -130,8 +130,8 @@ public record Invocation(
     }
 
     /**
-     * Returns the time by the clock of the daemons' host that is furthest ahead, and no less than by this host's. What a request
-     * may take is counted from there: a daemon would take it for expired otherwise.
+     * Returns the latest time among the clocks of the daemons' hosts and this host. A request's expiry is counted from it, because a daemon
+     * would otherwise consider the request expired.
      */
     public long daemonsNowMs(Destination destination) {
         var nowMs = clock.millis();
@@ -150,7 +150,7 @@ public record Invocation(
     /**
      * Starts a wait.
      *
-     * @param interrupted said if the operator interrupts it
+     * @param interrupted printed if the operator interrupts it
      */
     public Waiter waiter(Destination destination, Duration timeout, String interrupted) {
         return new Waiter(destination, clock, timeout, true, progress(""), interrupted);

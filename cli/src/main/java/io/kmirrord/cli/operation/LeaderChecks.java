@@ -141,7 +141,8 @@ final class LeaderChecks {
         Duration next = outcomes.size() < batches.size() ? round.multipliedBy(2) : round;
         round = next.compareTo(left()) < 0 ? next : FIRST_ROUND;
         if (!awaitsLeaders) {
-            // A daemon gets one request however silent it is, because only this host's clock may make it look so.
+            // Even a silent daemon gets one request, because this host's clock may be the only reason that it looks
+            // silent.
             Heartbeats now = call.heartbeats(destination);
             batches.stream()
                     .filter(batch -> !now.problem(batch.node()).isEmpty())

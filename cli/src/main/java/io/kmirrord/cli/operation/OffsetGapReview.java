@@ -34,7 +34,8 @@ record OffsetGapReview(Map<String, Long> requested, List<String> earlier, List<P
             "before you start applications that store offsets outside Kafka, lower those offsets to the lastMirrorOffset in `mirrorctl describe -o json`";
 
     /**
-     * Selects what the command answers for. That includes the topics of a drill, because their applications move only now.
+     * Selects the topics for which the command is responsible. That includes the topics of a drill, because their applications move only
+     * now.
      *
      * @param own the topics that the command stops, or whose stop it repeats
      */

@@ -55,7 +55,7 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
     /** A report, and its details for the history. */
     public record Result(ChangeReport report, Map<String, String> recorded) {}
 
-    /** To be called just before the stop is written. It sends no request, so it cannot delay or prevent a failover. */
+    /** Must be called just before the stop is written. It sends no request, so it cannot delay or prevent a failover. */
     public static Opening before(MoveCheck check) {
         return new Opening(
                 check,
@@ -67,7 +67,7 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
                 new OffsetGapPlan(Optional.of(0L)));
     }
 
-    /** Returns the same for a stop that can have an offset gap. */
+    /** Returns a copy for a stop that can have an offset gap. */
     public Opening with(OffsetGapPlan requested) {
         return new Opening(check, before, heartbeats, requested);
     }

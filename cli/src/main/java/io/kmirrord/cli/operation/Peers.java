@@ -29,7 +29,7 @@ public final class Peers {
      * Runs work on the state topic of a cluster, on another thread.
      *
      * @param name of the cluster; empty to search all named clusters for the id
-     * @param patience for its first response
+     * @param patience the timeout for its first response
      * @return empty if the cluster is not named, does not respond in time, or the work fails
      */
     public static <T> Optional<T> ifReachable(

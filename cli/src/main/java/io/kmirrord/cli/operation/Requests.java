@@ -29,8 +29,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Sends a mirror's requests to daemons through the state topic, waits for the outcomes, and cleans up. The coordinator removes
- * whatever is left, also by an interrupted command. For one thread; blocks.
+ * Sends a mirror's requests to daemons through the state topic, waits for the outcomes, and cleans up. The coordinator removes any
+ * leftovers, including those of an interrupted command. For one thread; blocks.
  *
  * @param tolerant whether a failed cleanup is only a warning even if it leaves a request on which a daemon may still act
  */
@@ -51,7 +51,7 @@ public record Requests(Invocation call, Destination destination, String mirror, 
         this(call, destination, mirror, timeout, false);
     }
 
-    /** Returns until when a daemon may act on a request that is written now, wall clock. */
+    /** Returns the wall-clock time until which a daemon may act on a request that is written now. */
     public long expiresMs() {
         return call.daemonsNowMs(destination) + timeout.toMillis();
     }
@@ -59,8 +59,8 @@ public record Requests(Invocation call, Destination destination, String mirror, 
     /**
      * Sends a request to the coordinator, and returns its result; empty after the timeout.
      *
-     * @param request from its expiry
-     * @param interrupted said if the operator interrupts the wait
+     * @param request creates the request from its expiry
+     * @param interrupted printed if the operator interrupts the wait
      * @param result runs before the cleanup, while the outcome's parts exist
      */
     public <T> Optional<T> call(
@@ -124,7 +124,7 @@ public record Requests(Invocation call, Destination destination, String mirror, 
      * As {@link #await(Waiter, RecordKey.Request)}, for a command that cannot continue without the coordinator's outcome.
      *
      * @param expiresMs of the request, wall clock
-     * @param unanswered what is written after the timeout, from the message to the operator
+     * @param unanswered creates the records to write after the timeout, from the message to the operator
      * @throws CliException NO_ANSWER, SOURCE_UNREACHABLE
      */
     public Outcome require(

@@ -63,7 +63,7 @@ record RpoReleases(Invocation call, Destination destination, MirrorSnapshot fact
         return doubted;
     }
 
-    /** Asks the daemons, whose monotonic clocks have run since the last confirmations. */
+    /** Queries the daemons, whose monotonic clocks have run since the last confirmations. */
     private Set<RpoOutcome.Partition> unreleased() {
         Set<RpoOutcome.Partition> partitions = new HashSet<>();
         try {

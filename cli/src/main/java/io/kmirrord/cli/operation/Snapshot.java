@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Puts together what is known of mirrors at one moment. Stateless. */
+/** Collects the known state of mirrors at one moment. Stateless. */
 public final class Snapshot {
     private Snapshot() {}
 

@@ -31,7 +31,7 @@ public record SourceCheckRequest(Invocation call, Duration timeout, boolean advi
         this(call, timeout, true);
     }
 
-    /** As the other, for the source alone. */
+    /** Like the other overload, but checks only the source. */
     public CheckReport run(Destination destination, CheckPlan plan, String requestId) {
         return run(destination, plan, requestId, false);
     }
@@ -94,7 +94,7 @@ public record SourceCheckRequest(Invocation call, Duration timeout, boolean advi
         return report;
     }
 
-    /** A missing confirmation is no rejection: only the operator can give it. */
+    /** A missing confirmation is not a rejection: only the operator can give it. */
     private void requireStart(CheckReport report, CheckOutcome.Start start) {
         if (start instanceof CheckOutcome.Rejected rejected) {
             call.note(report.summary() + ", but the destination checks failed; nothing was changed");

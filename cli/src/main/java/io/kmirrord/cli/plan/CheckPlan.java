@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A mirror whose source the daemons are to check. It is no operation: nothing changes by it. Immutable.
+ * A mirror whose source the daemons are to check. This is not an operation, because it changes nothing. Immutable.
  *
  * @param includes topics to try; empty: none
  */
 public record CheckPlan(String mirror, Map<String, String> config, List<String> includes, List<String> excludes) {
     /**
-     * Returns that of a mirror as it is.
+     * Returns the plan for an existing mirror.
      *
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR
      */
@@ -26,7 +26,7 @@ public record CheckPlan(String mirror, Map<String, String> config, List<String> 
     /**
      * Returns the request to a node.
      *
-     * @param expiresMs until when its daemon may answer, wall clock
+     * @param expiresMs until when its daemon may respond, wall clock
      * @param start whether it also previews the start
      */
     public DaemonRequest.CheckRequest request(int node, long expiresMs, boolean start) {

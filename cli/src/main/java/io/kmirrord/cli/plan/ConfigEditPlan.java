@@ -35,7 +35,7 @@ public record ConfigEditPlan(
     }
 
     /**
-     * Decides. Topics that were started stay as they are, whatever the patterns say by now.
+     * Computes the plan. Started topics are unaffected by the new patterns.
      *
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR, SETTING_NOT_SET, PATTERN_NOT_SET, BAD_SETTINGS, SOURCE_MISSING, STATE_QUOTA
      */
@@ -100,7 +100,7 @@ public record ConfigEditPlan(
         return notes;
     }
 
-    /** An exclude concerns topics that are not started yet: an operator who adds one may have meant others. */
+    /** An exclusion applies only to topics that are not started yet, but the operator who adds one may have meant started topics. */
     private List<String> excludedLive(StateView view) {
         // The coordinator withdraws an excluded topic that it could not create, unless it is paused.
         List<String> uncreated = Stream.ofNullable(

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Selects the topics of a consistent failover, and builds its request. The coordinator writes the desired states. Pure.
  *
  * @param patterns which topics; empty: all of the mirror
- * @param excludes stronger than {@code patterns}
+ * @param excludes take precedence over {@code patterns}
  * @param confirmedLoss as in {@link ScopedFailover}
  */
 public record ConsistentPlan(
@@ -154,7 +154,7 @@ public record ConsistentPlan(
      * @param before the selection before the request
      */
     public Plan served(StateView view, Plan request, Selection before) {
-        // A topic that was stopped earlier is no part of the failover, unless the operator selected it.
+        // A topic that was stopped earlier is not part of the failover, unless the operator selected it.
         List<String> leftOut = patterns.isEmpty() ? before.stopped() : List.of();
         Set<String> ignored = Set.copyOf(leftOut);
         List<Goal> goals = selected(MirrorSnapshot.of(view, mirror)).stream()

@@ -27,7 +27,7 @@ public record CreatePlan(
         String mirror, Map<String, String> config, TopicPatterns includes, TopicPatterns excludes, int edition) {
 
     /**
-     * Checks what can be checked without a cluster.
+     * Runs the checks that need no cluster.
      *
      * @throws io.kmirrord.cli.io.CliException BAD_NAME, SOURCE_MISSING, BAD_SETTINGS
      */
@@ -73,7 +73,7 @@ public record CreatePlan(
     }
 
     /**
-     * Decides.
+     * Computes the plan.
      *
      * @throws io.kmirrord.cli.io.CliException MIRROR_EXISTS
      */
@@ -81,7 +81,8 @@ public record CreatePlan(
         view.mirror(mirror).ifPresent(present -> {
             throw CliError.MIRROR_EXISTS.with(mirror, SourceSettings.name(present.config()));
         });
-        // Above whatever a deleted mirror of the same name left behind, should this host's clock be late.
+        // Higher than any generation that a deleted mirror of the same name left behind, in case this host's clock is
+        // behind.
         var since = Math.max(stamp.nowMs(), view.highestGeneration(mirror) + 1);
         RecordValue.Mirror definition = new RecordValue.Mirror(
                 config, includes.texts(), excludes.texts(), List.of(), null, since, false, stamp.nowMs(), edition);

@@ -15,28 +15,31 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records that were cut since a desired state was written, for the report of the operation. The states say it: the inventory of salvages
- * may be behind them, and loses what is pruned. Pure.
+ * The records that were truncated since a desired state was written, for the report of the operation. They are read from the partition
+ * states, because the salvage inventory may lag and loses pruned entries. Pure.
  *
- * @param cuts how many
- * @param records in all of them, including the clients' transaction markers and excluding the control records of stops
- * @param bytes in all of them
- * @param topics of topics that were cut: {@code partition:REASON from..end records/bytes} of each cut, comma-separated
- * @param unconfirmed partitions whose last truncation is not counted, because it may not have been made
+ * @param cuts the number of truncations
+ * @param records in all truncations, including the clients' transaction markers and excluding the control records of stops
+ * @param bytes in all truncations
+ * @param topics by truncated topic: {@code partition:REASON from..end records/bytes} of each truncation, comma-separated
+ * @param unconfirmed partitions whose last truncation is not counted, because it may not have happened
  */
 public record CutDetails(int cuts, long records, long bytes, Map<String, String> topics, List<String> unconfirmed) {
-    /** Key of the count among the details of an outcome; that of the bytes; the others are names of topics behind {@code cut.}. */
+    /**
+     * Key of the record count in the details of an outcome. The byte count has its own key; the other keys are topic names prefixed with
+     * {@code cut.}.
+     */
     public static final String RECORDS = "records cut";
 
     private static final String BYTES = "bytes cut";
     private static final String TOPIC = "cut.";
 
-    /** Returns whether there is anything to be mirrored among the desired states, for which a log may have been cut. */
+    /** Returns whether any of the desired states requests mirroring, for which a log may have been truncated. */
     public static boolean concern(List<Goal> goals) {
         return goals.stream().anyMatch(goal -> goal.desired() == Desired.MIRRORING);
     }
 
-    /** Reads it off the states of the topics that were to be mirrored. */
+    /** Reads the details from the states of the topics that were to be mirrored. */
     public static CutDetails of(MirrorSnapshot facts, List<Goal> goals) {
         var sum = Cuts.NONE;
         List<String> unconfirmed = new ArrayList<>();

@@ -28,7 +28,7 @@ public final class DefinitionLimits {
     private static final int MAX_VALUE = 1_000;
     private static final int MAX_LIST = 100_000;
 
-    /** Of a started definition, which lists its topics twice. The margin is for the source's id and the times. */
+    /** The size limit of a started definition, which lists its topics twice. The margin is for the source's id and the times. */
     private static final int MAX_BYTES = RecordSize.MAX_BYTES - 1_000;
 
     private static final Set<String> LISTS = Set.of(

@@ -25,10 +25,10 @@ import java.util.stream.Stream;
 /**
  * A mirror to delete.
  *
- * @param topics what the destination has of the mirror's topics
+ * @param topics the mirror's topics that exist on the destination
  */
 public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
-    /** Loss that the operator has to agree to. */
+    /** The loss that the operator must confirm. */
     private static final String FORGETS =
             "discards the offsets at which its topics stopped: a later failback must replicate them in full";
 
@@ -36,16 +36,16 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
             "warning: without this mirror, a load balancer cannot learn that this cluster is active, and may reject clients"
                     + " or send them to the wrong cluster; if one follows these topics, pin it to the cluster that they should use";
 
-    /** Returns what the operator is asked to confirm. Throws as {@link #decide} does. */
+    /** Returns the effect that the operator must confirm. Throws as {@link #decide} does. */
     public String effect(StateView view) {
         return isActive(deletable(view)) ? FORGETS + System.lineSeparator() + BALANCERS : FORGETS;
     }
 
     /**
-     * Decides.
+     * Computes the plan.
      *
-     * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR; MIRROR_NOT_EMPTY with the topics; NOT_AUTHORIZED with those whose
-     *     partitions cannot be counted
+     * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR; MIRROR_NOT_EMPTY with the topics; NOT_AUTHORIZED with those whose partitions
+     *     cannot be counted
      */
     public Plan decide(StateView view, Stamp stamp) {
         var facts = deletable(view);
@@ -126,7 +126,7 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
         var states = facts.statesOf(desired.topicId());
         var topic = topics.get(desired.topic());
         if (topic == null || !Reason.ofTopic(desired, !states.isEmpty(), topic).isEmpty()) {
-            // Gone at the destination, so there is nothing left to stop.
+            // Deleted on the destination, so there is nothing left to stop.
             return true;
         }
         return IntStream.range(0, topic.leaders().size()).allMatch(partition -> {

@@ -44,7 +44,7 @@ public record DesiredStatePlan(
     }
 
     /**
-     * Decides.
+     * Computes the plan.
      *
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR, NO_TOPIC_MATCHES, TOPIC_STOPPED
      */
@@ -53,8 +53,8 @@ public record DesiredStatePlan(
     }
 
     /**
-     * The same, but topics that are not among the given ones stay as they are: a promotion stops what was compared with the
-     * source, and not what came since.
+     * Computes the plan for the given topics only: a promotion stops the topics that were compared with the source, and not those that were
+     * started since.
      */
     public Plan decide(StateView view, Stamp stamp, Set<String> among) {
         var facts = MirrorSnapshot.of(view, mirror);
@@ -147,7 +147,7 @@ public record DesiredStatePlan(
         return gap.pending(facts, matching(facts, patterns));
     }
 
-    /** Adds what concerns the whole mirror, and the record of the operation. */
+    /** Adds the changes that concern the whole mirror, and the record of the operation. */
     private Plan completed(StateView view, MirrorSnapshot facts, boolean noTopics, Plan ofTopics, Stamp stamp) {
         List<String> steps = new ArrayList<>(ofTopics.steps());
         List<StateRecord> writes = new ArrayList<>(ofTopics.records());
@@ -188,7 +188,10 @@ public record DesiredStatePlan(
         return new Plan(steps, writes, goals, notes);
     }
 
-    /** Returns the desired states of the topics that patterns match, each of which must match one; all for none. */
+    /**
+     * Returns the desired states of the topics that the patterns match, or of all topics if there are no patterns. Each pattern must match
+     * a topic.
+     */
     public static List<StateView.DesiredTopic> matching(MirrorSnapshot facts, TopicPatterns patterns) {
         Map<String, StateView.DesiredTopic> topics = facts.topics();
         var unmatched = patterns.unmatchedBy(topics.keySet());
@@ -201,7 +204,7 @@ public record DesiredStatePlan(
                 .toList();
     }
 
-    /** Returns why a topic is skipped, empty if it is not; naming a topic that cannot be meant is an error. */
+    /** Returns why a topic is skipped, empty if it is not. Naming a topic to which the command cannot apply is an error. */
     private String skipped(MirrorSnapshot facts, StateView.DesiredTopic topic) {
         if (verb == DesiredStateVerb.RECOVER) {
             return facts.statesOf(topic.topicId()).values().stream().anyMatch(state -> isFailed(topic, state))
@@ -218,8 +221,8 @@ public record DesiredStatePlan(
     }
 
     /**
-     * Returns whether an agreement to overwrite logs still holds: until every partition is copied, and never for a copy that failed since the
-     * source removed tombstones. Nobody agreed to that when the topic was started.
+     * Returns whether a confirmation to overwrite logs still applies. It does until every partition is replicated, but never to a mirror
+     * partition that failed because the source removed tombstones: the operator did not confirm that when the topic was started.
      */
     private static boolean mayOverwrite(Collection<Recorded> states) {
         return states.stream()

@@ -15,12 +15,12 @@ public enum DesiredStateVerb {
     RESUME,
     RECOVER;
 
-    /** Returns whether mirroring ends for good. */
+    /** Returns whether mirroring ends permanently. */
     public boolean stops() {
         return this == STOP || this == FAILOVER || this == DRILL || this == PROMOTE || this == SWITCHOVER;
     }
 
-    /** As it is written on the command line. */
+    /** Returns the verb as it is written on the command line. */
     @Override
     public String toString() {
         return switch (this) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record EndDrillPlan(String mirror, List<String> stopped, List<Goal> started, RestorePlan restore) {
     /**
-     * Decides.
+     * Computes the plan.
      *
      * @param patterns empty: all topics of the drill
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR, NO_DRILL, FAILOVER_IN_PROGRESS

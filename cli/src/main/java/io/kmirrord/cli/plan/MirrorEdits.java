@@ -22,7 +22,7 @@ final class MirrorEdits {
                 new RecordKey.Mirror(mirror, view.revision(mirror) + 1, stamp.operationId()), definition);
     }
 
-    /** Returns a definition of which nothing starts by itself. */
+    /** Returns a definition in which no topic starts automatically. */
     static RecordValue.Mirror unstarted(RecordValue.Mirror present, long nowMs) {
         return new RecordValue.Mirror(
                 present.config(),
@@ -36,7 +36,7 @@ final class MirrorEdits {
                 present.edition());
     }
 
-    /** Returns a definition with other settings, which are checked, and patterns, which are such. */
+    /** Returns a definition with other settings, which are validated, and other patterns, which must be valid. */
     static RecordValue.Mirror with(
             RecordValue.Mirror present,
             String mirror,
@@ -66,7 +66,7 @@ final class MirrorEdits {
     }
 
     /**
-     * Returns the settings, if they are such.
+     * Validates the settings and returns them.
      *
      * @throws io.kmirrord.cli.io.CliException SOURCE_MISSING; BAD_SETTINGS with every problem
      */

@@ -34,7 +34,7 @@ public record OffsetGapPlan(Optional<Long> flag) {
         }
     }
 
-    /** Returns a topic's gap, 0 for none. A repeated command keeps that of the first. */
+    /** Returns a topic's gap, 0 for none. A repeated command keeps the gap of the first. */
     public long of(MirrorSnapshot facts, DesiredTopic topic) {
         return topic.state() == Desired.STOPPED ? flag.orElse(topic.desired().offsetGap()) : ofNewStop(facts);
     }

@@ -13,8 +13,8 @@ final class OpenRequests {
     private OpenRequests() {}
 
     /**
-     * Returns tombstones of those that no daemon has answered: what is stopped shall not start by one of them. By the clocks of
-     * daemons, which may be late, those whose time is over may still stand.
+     * Returns tombstones for the requests without a response, so that none of them starts a stopped topic. Expired requests may still be
+     * valid for daemons whose clocks are behind.
      */
     static List<StateRecord> withdrawn(StateView view, String mirror) {
         return view.openRequests(mirror, 0).entrySet().stream()

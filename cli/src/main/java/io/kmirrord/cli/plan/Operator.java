@@ -8,7 +8,7 @@ import java.net.UnknownHostException;
 /** User who runs the command, as claimed by this host. Immutable. */
 public record Operator(String user, String host, String clientVersion) {
 
-    /** Returns who runs this process. */
+    /** Returns the user who runs this process. */
     public static Operator ofThisProcess() {
         return new Operator(System.getProperty("user.name", "unknown"), ownHost(), VersionProvider.ofBuild());
     }
@@ -17,7 +17,7 @@ public record Operator(String user, String host, String clientVersion) {
         try {
             return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {
-            // The host's own name does not resolve; what it is called is in the message.
+            // The host's own name does not resolve, but the message contains it.
             return String.valueOf(e.getMessage());
         }
     }

@@ -9,12 +9,12 @@ import java.util.List;
 /**
  * A change of one of a mirror's two lists of patterns. Immutable.
  *
- * @param list what the operator calls it: {@code topics} or {@code exclude}
- * @param remove texts as they stand in the list
+ * @param list its name for the operator: {@code topics} or {@code exclude}
+ * @param remove texts as they appear in the list
  */
 public record PatternEdit(String list, TopicPatterns add, List<String> remove) {
     /**
-     * Checks what can be checked without a cluster.
+     * Runs the checks that need no cluster.
      *
      * @throws io.kmirrord.cli.io.CliException CONTRADICTION
      */
@@ -33,7 +33,7 @@ public record PatternEdit(String list, TopicPatterns add, List<String> remove) {
     /**
      * Returns the list after the change.
      *
-     * @param steps what is done is added to them
+     * @param steps receives a description of each change
      * @throws io.kmirrord.cli.io.CliException PATTERN_NOT_SET
      */
     List<String> of(List<String> present, String mirror, List<String> steps) {

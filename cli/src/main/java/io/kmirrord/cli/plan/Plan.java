@@ -9,11 +9,11 @@ import java.util.List;
  *
  * @param steps in words, one line each
  * @param records to write, in this order, the operation's first; empty if nothing is to be done
- * @param goals what is waited for
- * @param notes what an operator should know besides
+ * @param goals the goals to wait for
+ * @param notes additional notes for the operator
  */
 public record Plan(List<String> steps, List<StateRecord> records, List<Goal> goals, List<String> notes) {
-    /** Returns the plan of doing nothing. */
+    /** Returns an empty plan. */
     public static Plan nothing(String note) {
         return new Plan(List.of(), List.of(), List.of(), List.of(note));
     }

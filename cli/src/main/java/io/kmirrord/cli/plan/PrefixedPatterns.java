@@ -59,7 +59,7 @@ public final class PrefixedPatterns {
             Matcher matcher = Pattern.compile(text).matcher(prefix);
             return matcher.matches() || matcher.hitEnd();
         } catch (PatternSyntaxException e) {
-            // Valid in RE2 only. RE2/J cannot tell whether more input could match.
+            // Valid in RE2 only. RE2/J cannot determine whether more input could match.
             return true;
         }
     }

@@ -19,11 +19,11 @@ import java.util.TreeMap;
  * Salvages to delete.
  *
  * @param ids empty: all that were saved before a time
- * @param beforeMs wall clock; counts without ids only
+ * @param beforeMs wall clock; applies only without ids
  * @param expiresMs until when a daemon may act on the requests, wall clock
  */
 public record PrunePlan(String mirror, List<String> ids, long beforeMs, long expiresMs) {
-    /** Far below what fits into a record, whatever the topics are called. */
+    /** Far below the capacity of a record, even with the longest topic names. */
     private static final int IDS_PER_REQUEST = 500;
 
     /**
@@ -39,7 +39,7 @@ public record PrunePlan(String mirror, List<String> ids, long beforeMs, long exp
             List<StateRecord> records) {}
 
     /**
-     * Decides.
+     * Computes the decision.
      *
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR, UNKNOWN_SALVAGE
      */

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 public final class SettingsCheck {
     private SettingsCheck() {}
 
-    /** Returns what is wrong; empty if all can be used. */
+    /** Returns the problems; empty if all settings are valid. */
     public static List<SettingProblem> problems(Map<String, String> config) {
         return problems(config, Map.of());
     }

@@ -15,12 +15,12 @@ import java.util.Map;
  */
 public record Stamp(String operationId, long nowMs, Operator operator) {
 
-    /** Returns that of a later step of the same operation. */
+    /** Returns the stamp for a later step of the same operation. */
     public Stamp at(long laterMs) {
         return new Stamp(operationId, laterMs, operator);
     }
 
-    /** Returns the record of what is done, written before it is. */
+    /** Returns the record of the operation, which is written before it runs. */
     public StateRecord operation(String mirror, String verb, List<String> topics) {
         return new StateRecord(
                 new RecordKey.Operation(mirror, operationId),
@@ -29,7 +29,7 @@ public record Stamp(String operationId, long nowMs, Operator operator) {
     }
 
     /**
-     * Returns the record of what came of it.
+     * Returns the record of the operation's outcome.
      *
      * @param details such as those of {@link StopDetails} and {@link CutDetails}
      */

@@ -24,11 +24,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Topics to start, or consents to give to started ones that FAILED for want of them.
+ * Topics to start, or confirmations for started topics that FAILED because they lacked one.
  *
  * @param includes empty: the patterns that the mirror has
- * @param confirmedLoss how many records that were written here may be cut
- * @param fromMs first record of topics that are not here yet, as in the request
+ * @param confirmedLoss how many records that were written on the destination may be truncated
+ * @param fromMs first record of topics that are not on the destination yet, as in the request
  * @param expiresMs until when a daemon may act on the request, wall clock
  */
 public record StartRequestPlan(
@@ -59,7 +59,7 @@ public record StartRequestPlan(
     public record Decision(Plan plan, Optional<RecordKey.Request> request, long generation) {}
 
     /**
-     * Decides. Which topics there are at the source, and whether all nodes are ready, is for the daemon to find out.
+     * Computes the decision. The daemon determines which topics exist on the source, and whether all nodes are ready.
      *
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR, NO_PATTERNS, TOPIC_IN_OTHER_MIRROR, ALREADY_STARTED
      */
@@ -82,7 +82,8 @@ public record StartRequestPlan(
                     desired.state(),
                     overwriteLocal || desired.desired().overwriteLocal(),
                     confirmCut || desired.desired().confirmCut(),
-                    // A partition that FAILED over its cut is read-only: what it named is all there is.
+                    // A partition that FAILED on its truncation is read-only, so it has no more records than it
+                    // reported.
                     Map.of(),
                     ConsistentPlan.rewind(desired),
                     desired.desired().offsetGap(),
@@ -147,7 +148,7 @@ public record StartRequestPlan(
         return (overwriteLocal ? " --overwrite-local" : "") + (confirmCut ? " --confirm-cut" : "");
     }
 
-    /** Patterns are for the daemon: they may match topics that this cluster does not know yet. */
+    /** Patterns are left to the daemon: they may match topics that this cluster does not know yet. */
     private void refuseTopicsOfOthers(StateView view) {
         for (var topic : includes.literals()) {
             for (var desired : view.desiredByMirrors(topic)) {
@@ -159,8 +160,8 @@ public record StartRequestPlan(
     }
 
     /**
-     * Returns the started topics whose FAILED partitions may go on with what the operator agrees to now. Only topics that
-     * are named or matched by what is named: nobody agrees to the loss of logs that he did not think of.
+     * Returns the started topics whose FAILED partitions may continue with the operator's current confirmation. Only topics that the
+     * command's names or patterns match count, so that the operator does not accept the loss of other logs unknowingly.
      */
     private List<StateView.DesiredTopic> consents(MirrorSnapshot facts) {
         return facts.topics().values().stream()
@@ -189,7 +190,10 @@ public record StartRequestPlan(
         }
     }
 
-    /** Returns what is left to ask for: beside consents only topics that are named, since the rest is started. */
+    /**
+     * Returns the topics that remain to be requested. If there are confirmations, only named topics remain, because the others are already
+     * started.
+     */
     private List<String> requested(List<StateView.DesiredTopic> consents) {
         if (consents.isEmpty()) {
             return includes.texts();

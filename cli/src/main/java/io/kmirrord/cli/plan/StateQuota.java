@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Limits what a mirror's changes leave in the state topic, which every daemon and command holds in memory: replaced definitions and
- * desired states, history and pending verifications. The rate is a leaky bucket that drains one quota per day. It is derived from the
+ * Limits the data that a mirror's changes leave in the state topic, which every daemon and command holds in memory: replaced definitions
+ * and desired states, history and pending verifications. The rate is a leaky bucket that drains one quota per day. It is derived from the
  * stored records, so all servers and commands share it. Immutable.
  *
  * @param quota in bytes
@@ -75,7 +75,7 @@ public record StateQuota(String mirror, long quota, long level, long backlog) {
         }
         if (record.key() instanceof RecordKey.MirrorTopic key
                 && record.value() instanceof RecordValue.MirrorTopic value) {
-            // A deleted mirror's topics do not count, because their allowance has gone with them.
+            // A deleted mirror's topics do not count, because their allowance was removed with them.
             return Optional.ofNullable(topics.get(key.topic()))
                     .filter(newest -> key.generation() < newest.generation()
                             || key.revision() < newest.desired().revision())

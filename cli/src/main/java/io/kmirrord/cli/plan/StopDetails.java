@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Summary of a stop, for the record of the operation: the states that hold it are gone when the topic is started again. Pure.
+ * Summary of a stop, for the record of the operation: the states that contain it are replaced when the topic is started again. Pure.
  *
  * @param abortedTransactions that were open
  * @param loss offsets of the source that the destination lacks, by the daemons' last reports
@@ -41,10 +41,10 @@ public record StopDetails(
         Map<String, String> positions,
         Map<String, String> older,
         List<String> untruncated) {
-    /** Key of the count among the details of an outcome; the others are names of topics behind {@code stopped.}. */
+    /** Key of the count in the details of an outcome; the other keys are topic names prefixed with {@code stopped.}. */
     public static final String ABORTED = "transactions aborted";
 
-    /** Key of the records that were never copied. */
+    /** Key of the records that were never replicated. */
     public static final String MISSING = "records not copied, as last known";
 
     /** Key of the loss with its certainty, in words. */
@@ -55,7 +55,7 @@ public record StopDetails(
 
     private static final String TOPIC = "stopped.";
 
-    /** Reads it off the states of the topics that were to be stopped, and the evidence about them. */
+    /** Reads the details from the states of the topics that were to be stopped, and from the evidence about them. */
     public static StopDetails of(MirrorSnapshot facts, List<Goal> goals, Evidence evidence) {
         var positions = new TreeMap<String, String>();
         var aborted = 0L;
@@ -105,7 +105,7 @@ public record StopDetails(
                 .collect(Collectors.toMap(one -> olderKey(one.name()), Skipped::fact, (one, two) -> one));
     }
 
-    /** Returns what a stop of topics leaves behind, or has left behind. It is never exact: the source is not queried. */
+    /** Returns the loss of a planned or completed stop. It is never exact: the source is not queried. */
     public static Quantity loss(Evidence evidence) {
         Map<String, Quantity> byTopic = new TreeMap<>();
         evidence.partitions()
@@ -124,7 +124,10 @@ public record StopDetails(
         return state.state() == StateName.STOPPED && state.id().generation() == generation;
     }
 
-    /** Between the log end at the stop and the mark lie the ABORT markers, one offset each: nobody else appends until the partition is open. */
+    /**
+     * The ABORT markers are between the log end at the stop and the mark, one offset each: nothing else is appended until the partition is
+     * open.
+     */
     private static long aborted(Recorded state) {
         var position = state.position();
         long end = state.memory().cuts().stoppedEnd();

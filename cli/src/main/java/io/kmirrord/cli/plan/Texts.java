@@ -30,12 +30,12 @@ public final class Texts {
         });
     }
 
-    /** Returns the first ten in order and how many more there are; "none" for none. */
+    /** Returns the first ten in order and how many more there are; "none" if there are no names. */
     public static String some(Collection<String> names) {
         return names.isEmpty() ? "none" : some(new NameList(List.copyOf(names), 0));
     }
 
-    /** The same for a list that a daemon may already have shortened. */
+    /** Does the same for a list that a daemon may already have shortened. */
     public static String some(NameList list) {
         return new NameList(list.names().stream().sorted().toList(), list.omitted())
                 .limit(SHOWN)

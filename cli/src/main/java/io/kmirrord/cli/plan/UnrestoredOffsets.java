@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /** The group offsets from before a drill that its end has not restored. Immutable. */
 public record UnrestoredOffsets(Map<RecordKey.DrillOffsets, DrillOffsets> saved) {
-    /** Reads those of topics whose current generation ends a drill. Call it on the view's thread. */
+    /** Reads the offsets of topics whose current generation ends a drill. Call it on the view's thread. */
     public static UnrestoredOffsets of(StateView view, String mirror, List<String> topics) {
         MirrorSnapshot facts = MirrorSnapshot.of(view, mirror);
         Map<RecordKey.DrillOffsets, DrillOffsets> saved = new HashMap<>();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Request to the daemons to compare copies with their source. It is no operation: nothing changes by it.
+ * Request to the daemons to compare mirror partitions with their source. This is not an operation, because it changes nothing.
  *
  * @param patterns which topics; empty: all of the mirror
  * @param bytesPerSecond that each daemon may read from the source; empty: as the mirror's settings say
@@ -26,7 +26,7 @@ public record VerifyRequestPlan(String mirror, TopicPatterns patterns, Optional<
     private static final long EXPIRES_MS = Duration.ofDays(30).toMillis();
 
     /**
-     * Decides.
+     * Returns the record of the request.
      *
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR, NO_TOPIC_MATCHES
      */
@@ -47,7 +47,7 @@ public record VerifyRequestPlan(String mirror, TopicPatterns patterns, Optional<
     }
 
     /**
-     * Returns what ends every requested comparison of a mirror.
+     * Returns the records that cancel every requested comparison of a mirror.
      *
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR
      */

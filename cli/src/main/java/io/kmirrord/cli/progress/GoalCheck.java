@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides which partitions are done. Pure. */
 public final class GoalCheck {
-    /** Failures that pass by themselves mostly do so at the first or second retry. */
+    /** Transient failures usually clear on the first or second retry. */
     private static final int ATTEMPTS_WAITED_FOR = 3;
 
     private static final String START_A_BROKER =
@@ -33,7 +33,7 @@ public final class GoalCheck {
 
     private GoalCheck() {}
 
-    /** Returns one entry per partition, by topic and partition; one for a topic of which none is known. */
+    /** Returns one entry per partition, by topic and partition; one entry for a topic without known partitions. */
     public static List<PartitionResult> judge(
             List<Goal> goals, MirrorSnapshot facts, Map<String, DestinationTopic> topics, Heartbeats heartbeats) {
         return goals.stream()
@@ -41,7 +41,7 @@ public final class GoalCheck {
                 .toList();
     }
 
-    /** Returns the entries with nothing left to wait for where there is no leader: the desired state is reached when there is one. */
+    /** Returns the entries, and ends the wait for partitions without a leader. They reach the desired state once they have one. */
     public static List<PartitionResult> withoutLeaderless(
             List<PartitionResult> results, Map<String, DestinationTopic> topics) {
         return results.stream()
@@ -53,8 +53,8 @@ public final class GoalCheck {
     }
 
     /**
-     * Returns the entries with nothing left to wait for where a partition's state is not known, because what holds it has no
-     * leader: no state can be recorded there, and so the partition does not move.
+     * Returns the entries, and ends the wait for partitions whose state is unknown because their state topic partition has no leader. No
+     * state can be recorded for them, so they make no progress.
      *
      * @param unreadable partitions of the state topic
      */
@@ -105,7 +105,7 @@ public final class GoalCheck {
         var states = facts.statesOf(desired.topicId());
         var absent = Reason.ofTopic(desired, !states.isEmpty(), topic);
         if (topic == null || !absent.isEmpty()) {
-            // What is not there needs no stop.
+            // A topic that does not exist needs no stop.
             var status = goal.desired() == Desired.STOPPED ? GoalStatus.YES : GoalStatus.WAITING;
             return Stream.of(PartitionResult.ofTopic(goal.topic(), status, absent));
         }

@@ -6,9 +6,9 @@ import java.util.Locale;
 /** Progress of a partition towards its desired state. */
 public enum GoalStatus {
     YES,
-    /** Not yet. */
+    /** The desired state is not reached yet. */
     WAITING,
-    /** It will not without an operator. */
+    /** The desired state will not be reached without the operator. */
     FAILED,
     /** Another command changed the desired state meanwhile. */
     OVERTAKEN;

@@ -12,9 +12,9 @@ public final class InterruptNotice {
     private InterruptNotice() {}
 
     /**
-     * Waits.
+     * Runs the wait.
      *
-     * @param say prints the notice, if the program ends meanwhile
+     * @param say prints the notice if the program exits meanwhile
      */
     public static <T> T during(Runnable say, Supplier<T> wait) {
         var hook = new Thread(say, "mirrorctl-interrupted");

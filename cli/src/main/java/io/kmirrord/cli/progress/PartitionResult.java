@@ -9,13 +9,13 @@ import io.kmirrord.statemachine.StateName;
  * @param partition -1 for a topic of which no partition is known
  * @param state name of the newest state, UNKNOWN if there is none
  * @param reason why it is not done, empty if it is
- * @param remedy what an operator does about it, empty if nothing is known
+ * @param remedy the action for the operator, empty if none is known
  */
 public record PartitionResult(
         String topic, int partition, String state, GoalStatus arrived, String reason, String remedy) {
     public static final int WHOLE_TOPIC = -1;
 
-    /** Returns the entry of a topic that the daemon refused to start. */
+    /** Returns the entry of a topic whose start the daemon rejected. */
     public static PartitionResult refused(String topic) {
         return ofTopic(topic, GoalStatus.FAILED, "rejected by the coordinator");
     }
@@ -24,7 +24,7 @@ public record PartitionResult(
         return new PartitionResult(topic, WHOLE_TOPIC, StateName.UNKNOWN.name(), arrived, reason, "");
     }
 
-    /** Returns this with nothing left to wait for before an operator did something. */
+    /** Returns a failed copy, which is not waited for because it needs the operator. */
     public PartitionResult failed(String why, String whatToDo) {
         return new PartitionResult(topic, partition, state, GoalStatus.FAILED, why, whatToDo);
     }

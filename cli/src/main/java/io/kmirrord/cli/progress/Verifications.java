@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Progress of the comparisons of a mirror's partitions with the source. Immutable.
  *
  * @param recorded by partition
- * @param requests that stand
+ * @param requests that are pending
  * @param scheduled whether the mirror has a {@code verify.interval}
  * @param suspects the partitions that the daemons verify without a request
  */
@@ -40,7 +40,7 @@ public record Verifications(
         boolean scheduled,
         Set<PartitionId> suspects) {
     /**
-     * Reads them off the view.
+     * Reads the verifications from the view.
      *
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR
      */
@@ -61,7 +61,7 @@ public record Verifications(
                         .collect(Collectors.toUnmodifiableSet()));
     }
 
-    /** Returns when the newest standing request for a topic was made, 0 if there is none. */
+    /** Returns when the newest pending request for a topic was made, 0 if there is none. */
     public long requestedMs(String topic) {
         return requests.stream()
                 .filter(request -> Patterns.ofRecord(request.topics())
@@ -77,7 +77,7 @@ public record Verifications(
      *
      * @param patterns which topics; empty: all
      * @param sinceMs by topic: older comparisons do not count
-     * @param here the topics at the destination
+     * @param here the topics on the destination
      */
     public List<VerifiedPartition> partitions(
             TopicPatterns patterns,
@@ -124,7 +124,7 @@ public record Verifications(
                         && suspects.contains(new PartitionId(facts.mirror(), topic.topicId(), partition)));
     }
 
-    /** The last one that ended, unless the one under way has found more already. */
+    /** Returns the last completed pass, unless the running pass has already found more. */
     private @Nullable VerifyPass pass(
             StateView.DesiredTopic topic, int partition, @Nullable Recorded state, long sinceMs) {
         var found = topic.topicId() == null

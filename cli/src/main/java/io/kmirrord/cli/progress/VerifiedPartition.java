@@ -8,18 +8,18 @@ import org.jspecify.annotations.Nullable;
  * Comparison of a partition with its source. Immutable.
  *
  * @param pass null if there is none yet
- * @param blocker why it cannot be compared now, empty for nothing
- * @param stuck whether that lasts until somebody does something
+ * @param blocker why it cannot be compared now, empty if it can
+ * @param stuck whether that lasts until the operator intervenes
  */
 public record VerifiedPartition(
         String topic, int partition, @Nullable VerifyPass pass, String blocker, boolean stuck) {
 
-    /** Returns whether there is no use in waiting for it any longer. */
+    /** Returns whether further waiting is pointless. */
     public boolean isOver() {
         return stuck || (pass != null && pass.endedMs() > 0);
     }
 
-    /** Returns why it was not compared to its end, or is not yet; empty if it only takes its time, or is done. */
+    /** Returns why the comparison is incomplete; empty if it is still running normally, or is done. */
     public String reason() {
         if (pass != null
                 && pass.endedMs() > 0

@@ -32,11 +32,11 @@ public final class Waiter {
     private long deadlineNanos;
 
     /**
-     * Starts the time.
+     * Starts the timeout.
      *
      * @param awaitsLeaders whether partitions without a leader are waited for
      * @param progress prints the count of done partitions until the wait ends
-     * @param goesOn said if the operator interrupts the wait
+     * @param goesOn printed if the operator interrupts the wait
      */
     public Waiter(
             Destination destination,
@@ -55,9 +55,9 @@ public final class Waiter {
     }
 
     /**
-     * Waits for partitions to arrive; returns how far they got when all had ended, or the time.
+     * Waits for partitions to reach their goals, and returns their progress once all have finished or the timeout has expired.
      *
-     * @param outwaitsTruncations whether the time starts again while Kafka truncates one of them
+     * @param outwaitsTruncations whether the timeout restarts while Kafka truncates one of them
      */
     public List<PartitionResult> results(String mirror, List<Goal> goals, boolean outwaitsTruncations) {
         RunningTruncations truncations = new RunningTruncations();
@@ -98,7 +98,7 @@ public final class Waiter {
         return awaitsLeaders ? judged : GoalCheck.withoutLeaderless(judged, topics);
     }
 
-    /** Checks until the result is sufficient or the time is over; returns the last result. */
+    /** Checks until the result is sufficient or the timeout expires; returns the last result. */
     public <T> T until(Supplier<T> check, Predicate<T> enough) {
         return InterruptNotice.during(() -> progress.notice("interrupted: " + goesOn), () -> poll(check, enough));
     }
@@ -129,7 +129,7 @@ public final class Waiter {
         }
     }
 
-    /** Remembers the answer for a while. */
+    /** Caches the response for a while. */
     private final class Topics {
         private final List<String> names;
         private Map<String, DestinationTopic> newest = Map.of();

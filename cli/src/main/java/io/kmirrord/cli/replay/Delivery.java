@@ -46,7 +46,7 @@ final class Delivery {
         this.progress = progress;
     }
 
-    /** Finds what earlier runs delivered, also from another salvage with the same records. */
+    /** Finds the records that earlier runs delivered, including those from another salvage with the same records. */
     void search(long from, long end) {
         String topicId = topicId();
         long next = from;

@@ -192,7 +192,7 @@ public record ReplayRun(
                                         names.source(salvage.topic()).orElse(salvage.topic())));
     }
 
-    /** The history tells a run on another host that this one no longer remains. */
+    /** The history shows a run on another host that this host's replay is complete. */
     private void record(Destination local, ReplayHistory history, ReplayReport report) {
         List<ReplayReport.Row> done = report.salvages().stream()
                 .filter(row -> row.status() == ReplayReport.Status.REPLAYED

@@ -40,7 +40,7 @@ final class SalvageReplay {
         this.progress = progress;
     }
 
-    /** Returns the result, also of a failure. A completed replay does not ask for the active cluster. */
+    /** Returns the result, even after a failure. A completed replay does not request the active cluster. */
     ReplayReport.Row carryOut(Supplier<Active> active) {
         String problem = null;
         try (ReplayReceipt receipt = new ReplayReceipt(salvage, run.dryRun())) {

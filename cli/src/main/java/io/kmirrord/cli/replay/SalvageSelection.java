@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the salvages of each topic's last failback. A manifest does not tell them from a drill's, so the evidence is the peer's last
+ * Finds the salvages of each topic's last failback. A manifest does not distinguish them from a drill's, so the evidence is the peer's last
  * stop, which a later one replaces, and the history, which lacks a failback that was interrupted or made with a start. Pure.
  *
  * @param clusterId of the cluster that has the salvages
@@ -62,7 +62,7 @@ record SalvageSelection(String clusterId, ReplayHistory history, ClusterRoles pe
         return salvage.reason() == SalvageReason.PREPARING || salvage.reason() == SalvageReason.FULL_COPY;
     }
 
-    /** Returns the peer's stop if it preceded the salvage, and no stop of this cluster, which starts a new epoch block, lies between them. */
+    /** Returns the peer's stop if it preceded the salvage, and no stop of this cluster, which starts a new epoch block, is between them. */
     private Optional<Position> failover(RecordValue.Salvage salvage) {
         if (!isOfStart(salvage) || history.drillEnds().contains(salvage.generation())) {
             return Optional.empty();

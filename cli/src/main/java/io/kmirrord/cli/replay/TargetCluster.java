@@ -144,7 +144,7 @@ final class TargetCluster implements AutoCloseable {
                         .setPartitions(List.of(new ListOffsetsRequestData.ListOffsetsPartition()
                                 .setPartitionIndex(partition.partition())
                                 .setTimestamp(timestamp)))));
-        // Followers answer this replica id too, so the leader must be looked up again.
+        // Followers respond to this replica id too, so the leader must be looked up again.
         topics.remove(partition.topic());
         return retrying(() -> {
             ListOffsetsResponseData.ListOffsetsPartitionResponse response = ((ListOffsetsResponse)

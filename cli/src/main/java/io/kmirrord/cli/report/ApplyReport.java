@@ -18,7 +18,7 @@ public record ApplyReport(boolean dryRun, List<Row> mirrors) implements Report {
      * One mirror.
      *
      * @param changes empty if it stays as it is
-     * @param notes what an operator should know besides, and why it was left
+     * @param notes additional notes for the operator, including why the mirror was left unchanged
      */
     public record Row(String mirror, Outcome outcome, List<String> changes, List<String> notes) {
         public static Row of(String mirror, Plan plan) {
@@ -32,7 +32,7 @@ public record ApplyReport(boolean dryRun, List<Row> mirrors) implements Report {
     public enum Outcome {
         CHANGED,
         UNCHANGED,
-        /** Another command changed it at the same time, which won. */
+        /** A concurrent command changed the mirror, and its change won. */
         OVERTAKEN,
         /** The file does not name it, and it cannot be deleted. */
         LEFT

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Output of commands that change something. Immutable.
  *
  * @param phase how far the command went
- * @param steps what was done, or would be
+ * @param steps the completed or planned steps
  * @param partitions how far each got; empty unless the command waited
  * @param details further facts, only for display
  * @param recoveryPoint null unless a consistent failover reports it
@@ -82,11 +82,11 @@ public record ChangeReport(
     public enum Phase {
         /** Nothing was written: {@code --dry-run}. */
         DRY_RUN,
-        /** The desired state is written; nobody waited: {@code --no-wait}. */
+        /** The desired state is written, and the command did not wait: {@code --no-wait}. */
         ACKNOWLEDGED,
-        /** All ended. */
+        /** All partitions have finished. */
         ENDED,
-        /** The time was over before. */
+        /** The timeout expired first. */
         OUT_OF_TIME
     }
 
@@ -116,7 +116,7 @@ public record ChangeReport(
                 List.of());
     }
 
-    /** Returns the same with the recovery point of a consistent failover. */
+    /** Returns a copy with the recovery point of a consistent failover. */
     public ChangeReport with(RecoveryPoint point) {
         return changed(copy -> copy.recoveryPoint = point)
                 .with(
@@ -124,7 +124,7 @@ public record ChangeReport(
                         Map.of(RECOVERY_POINT, RecoveryPointReport.summary(point)));
     }
 
-    /** Returns the same with further notes and details. */
+    /** Returns a copy with further notes and details. */
     public ChangeReport with(List<String> moreNotes, Map<String, String> moreDetails) {
         Map<String, String> all = new TreeMap<>(details);
         all.putAll(moreDetails);
@@ -134,14 +134,14 @@ public record ChangeReport(
         });
     }
 
-    /** Returns the same with a deadline and its notes. */
+    /** Returns a copy with a deadline and its notes. */
     public ChangeReport withExpiry(Expiry expiry) {
         return changed(copy -> copy.expiries =
                         Stream.concat(expiries.stream(), Stream.of(expiry)).toList())
                 .with(expiry.notes(), Map.of());
     }
 
-    /** Returns the same with further shortfalls and their reasons. */
+    /** Returns a copy with further shortfalls and their reasons. */
     public ChangeReport withShortfalls(Map<Shortfall, String> more) {
         Map<Shortfall, String> all = new HashMap<>(shortfalls);
         all.putAll(more);
@@ -159,18 +159,18 @@ public record ChangeReport(
         return stated;
     }
 
-    /** Returns the same with other results. */
+    /** Returns a copy with other results. */
     public ChangeReport withPartitions(List<PartitionResult> results) {
         return changed(copy -> copy.partitions = results);
     }
 
-    /** Returns the same with further findings. */
+    /** Returns a copy with further findings. */
     public ChangeReport withFindings(List<MoveFinding> more) {
         return changed(copy -> copy.findings =
                 Stream.concat(findings.stream(), more.stream()).distinct().toList());
     }
 
-    /** Returns the same with the typed form of the loss that its details state. */
+    /** Returns a copy with the typed form of the loss that its details state. */
     public ChangeReport withLoss(Figure figure, List<RpoBound> bounds) {
         return changed(copy -> {
             copy.loss = figure;
@@ -182,39 +182,39 @@ public record ChangeReport(
         return changed(copy -> copy.layout = other);
     }
 
-    /** Returns the same for a move that makes topics writable, with the step that follows its success. */
+    /** Returns a copy for a move that makes topics writable, with the step that follows its success. */
     public ChangeReport opening(String next) {
         return withLayout(new Layout(layout.lost(), next, layout.remedy(), true, layout.folded()));
     }
 
-    /** Returns the same for another move, with the step that follows its success. */
+    /** Returns a copy for another move, with the step that follows its success. */
     public ChangeReport withNext(String next) {
         return withLayout(new Layout(layout.lost(), next, layout.remedy(), layout.opened(), layout.folded()));
     }
 
-    /** Returns the same with the next step whatever the result is. Documents have it among the notes. */
+    /** Returns a copy with a next step that applies to any result. Documents have it among the notes. */
     public ChangeReport withRemedy(String remedy) {
         String note = "what to do: " + remedy;
         return with(List.of(note), Map.of()).withRemedy(remedy, note);
     }
 
-    /** Returns the same with a next step that replaces one of the notes in the text. */
+    /** Returns a copy with a next step that replaces one of the notes in the text. */
     public ChangeReport withRemedy(String remedy, String note) {
         return withLayout(new Layout(layout.lost(), layout.next(), remedy, layout.opened(), layout.folded())
                 .folding(List.of(note), ""));
     }
 
-    /** Returns the same with a clause that states the loss in the text. */
+    /** Returns a copy with a clause that states the loss in the text. */
     public ChangeReport withLost(String lost) {
         return withLayout(new Layout(lost, layout.next(), layout.remedy(), layout.opened(), layout.folded()));
     }
 
-    /** Returns the same with notes and keys of details that one line replaces in a summary; an empty one if the text already says it. */
+    /** Returns a copy with notes and keys of details that one line replaces in a summary; an empty one if the text already says it. */
     public ChangeReport folding(Collection<String> entries, String replacement) {
         return withLayout(layout.folding(entries, replacement));
     }
 
-    /** Returns the same with a series of notes or keys of details, worst first, of which a summary lists only the first few. */
+    /** Returns a copy with a series of notes or keys of details, worst first, of which a summary lists only the first few. */
     public ChangeReport abridging(Collection<String> entries, String noun) {
         return folding(entries.stream().skip(Screen.SOME).toList(), Screen.more(entries.size() - Screen.SOME, noun));
     }

@@ -29,7 +29,7 @@ public record CheckReport(
         List<Row> results,
         @Nullable ReadinessReport readiness,
         @JsonIgnore boolean strict) implements Report {
-    /** Of 40, the rest being for notes on stderr. */
+    /** Of a 40-line screen; the rest is for notes on stderr. */
     private static final int SCREEN_LINES = 38;
 
     private static final int SHOWN_ROWS = 6;
@@ -65,7 +65,7 @@ public record CheckReport(
         }
     }
 
-    /** Returns the lines of a node that answered. */
+    /** Returns the lines of a node that responded. */
     public static List<Row> rows(int node, String host, RecordValue.Outcome answer) {
         if (answer.done()) {
             return List.of(new Row(node, host, true, "ok: " + answer.message(), ""));

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Output of {@code config}. Immutable.
  *
- * @param started patterns of {@code includes} that were started: only topics that these match start by themselves
+ * @param started patterns of {@code includes} that were started: only topics that these match start automatically
  * @param effective every setting, including those that {@code config} lacks
  * @param matchesToolTopics whether patterns match the topics of cluster-local tools, as they did before 0.4.0
  */

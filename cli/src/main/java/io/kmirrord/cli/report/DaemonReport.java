@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * State of the daemon beside a node. Immutable.
  *
  * @param lastSign in UTC, by its own clock
- * @param problem why it does not act, empty if it does
+ * @param problem why it is not working, empty if it is
  * @param commit that the daemon was built from, or {@code unknown}
  */
 record DaemonReport(

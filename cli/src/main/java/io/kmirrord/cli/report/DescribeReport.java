@@ -25,7 +25,7 @@ public record DescribeReport(
      * Returns the text for stdout.
      *
      * @param partitions whether a table lists every partition
-     * @param all whether nothing that is as it should be is left out
+     * @param all whether healthy items are listed too
      */
     public String print(boolean partitions, boolean all) {
         var blocks = new ArrayList<String>();

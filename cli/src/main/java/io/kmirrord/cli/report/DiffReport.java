@@ -30,10 +30,10 @@ public record DiffReport(
     /**
      * One difference.
      *
-     * @param source what is there, null for nothing
-     * @param destination what is here, null for nothing
+     * @param source the value on the source, null if there is none
+     * @param destination the value on the destination, null if there is none
      * @param note null if there is none
-     * @param intended the mirror means it to differ, or it passes by itself in the ordinary course
+     * @param intended whether the mirror intends the difference, or it resolves automatically in normal operation
      */
     public record Row(
             String subject,
@@ -79,7 +79,7 @@ public record DiffReport(
                 more);
     }
 
-    /** Returns the same after a change of its notes and remedies. Names and values stay as the clusters have them. */
+    /** Returns a copy with changed notes and remedies. Names and values stay as the clusters have them. */
     public DiffReport withAdvice(UnaryOperator<String> change) {
         return new DiffReport(
                 mirror,

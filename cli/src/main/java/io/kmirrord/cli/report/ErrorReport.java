@@ -5,7 +5,7 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.statemachine.view.RecoverySets;
 import org.jspecify.annotations.Nullable;
 
-/** Output of a refused command on stdout with {@code -o json} or {@code yaml}. Immutable. */
+/** Output of a rejected command on stdout with {@code -o json} or {@code yaml}. Immutable. */
 public record ErrorReport(Body error) {
 
     /**

@@ -15,8 +15,8 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * Output of {@code explain}: all that is known of a topic, a partition or a group. Immutable.
  *
- * @param mirrors those that have it, with nothing else in them
- * @param findings on why no mirror has it, or what is reported of a group
+ * @param mirrors the mirrors that have it, reduced to that item
+ * @param findings on why no mirror has it, or on a group
  */
 public record Explanation(String name, List<MirrorReport> mirrors, List<Finding> findings) implements Report {
 
@@ -28,7 +28,7 @@ public record Explanation(String name, List<MirrorReport> mirrors, List<Finding>
     record Finding(String text, String command) {}
 
     /**
-     * Looks for a name.
+     * Looks up a name.
      *
      * @param definitions of all mirrors, by name
      * @param committed partitions in which a group of that name has offsets on the destination; empty if they are unknown

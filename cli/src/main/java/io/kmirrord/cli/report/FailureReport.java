@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param attempt 1 or more
  * @param maxAttempts after which an operator is needed
- * @param nextRetry in UTC; null if it is not tried again
- * @param previousState what is resumed
+ * @param nextRetry in UTC; null if it is not retried
+ * @param previousState the state that is resumed
  */
 record FailureReport(
         String code,
@@ -23,7 +23,7 @@ record FailureReport(
         String previousState,
         String whatToDo) {
 
-    /** Returns null for a state that is no failure. */
+    /** Returns null for a state that is not a failure. */
     static @Nullable FailureReport of(String mirror, Recorded state, int maxAttempts) {
         var failure = state.failure();
         if (failure == null || state.state() != StateName.FAILED) {
@@ -39,7 +39,7 @@ record FailureReport(
                 failure.code().remedy(mirror));
     }
 
-    /** Returns when it is tried again. */
+    /** Returns when the next retry is due. */
     String retry() {
         return nextRetry == null
                 ? "not retried automatically"

@@ -75,7 +75,7 @@ final class GroupFindings {
                 "mirrorctl diff " + mirror.mirror() + " --only groups");
     }
 
-    /** The coordinator lists only a sample of what it skips, and some entries cover many groups. */
+    /** The coordinator lists only a sample of the skipped items, and some entries cover many groups. */
     private static boolean maySkipUnnamedGroups(MirrorReport mirror) {
         int skipped = mirror.notSyncedCounts().values().stream()
                 .mapToInt(Integer::intValue)

@@ -28,8 +28,8 @@ public record HistoryReport(List<Row> operations) {
      * @param at in UTC
      * @param by user and host, as the client claimed
      * @param topics names or patterns; empty: all of the mirror
-     * @param result null where the command did not stay until the end
-     * @param details counts, positions and cuts by topic
+     * @param result null if the command exited before the end
+     * @param details counts, positions and truncations by topic
      * @param rejected whether the coordinator rejected it; false also for records of releases that did not store that
      * @param omittedTopics how many more topics it had than were recorded; null if all were
      */
@@ -79,8 +79,8 @@ public record HistoryReport(List<Row> operations) {
     /**
      * Returns the operations, the newest first.
      *
-     * @param mirror which may be deleted by now; empty: all
-     * @param last how many at most
+     * @param mirror which may have been deleted; empty: all
+     * @param last the maximum number of operations
      */
     public static HistoryReport of(StateView view, Optional<String> mirror, long last) {
         var operations = new LinkedHashMap<RecordKey.Operation, RecordValue.Operation>();
@@ -103,7 +103,7 @@ public record HistoryReport(List<Row> operations) {
     /**
      * Returns the text for stdout.
      *
-     * @param details whether positions and cuts of each topic are printed
+     * @param details whether positions and truncations of each topic are printed
      * @param addressed adds this cluster to the commands in a result
      */
     public String print(boolean details, UnaryOperator<String> addressed) {
@@ -116,7 +116,7 @@ public record HistoryReport(List<Row> operations) {
             boolean local = !row.verb.equals(UnfinishedSwitchover.VERB);
             lines.add("  " + (local ? addressed.apply(row.resultLine()) : row.resultLine()));
             row.details.forEach((name, value) -> {
-                // Positions and cuts have their topic behind a dot.
+                // The keys of positions and truncations have their topic after a dot.
                 if (!RejectedOperation.owns(name) && (details || (!name.contains(".") && !value.equals("0")))) {
                     lines.add("  " + name + ": " + value);
                 }

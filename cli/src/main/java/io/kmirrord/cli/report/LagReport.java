@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * Output of {@code lag}. Immutable.
  *
  * @param at in UTC
- * @param sourceAwaySince in UTC, when the source last answered; null while it answers
+ * @param sourceAwaySince in UTC, when the source last responded; null while it responds
  * @param total of all topics
- * @param topics the one that is furthest behind first
+ * @param topics ordered by lag, highest first
  * @param uncounted findings about topics that the figures may leave out
  */
 public record LagReport(
@@ -27,7 +27,7 @@ public record LagReport(
         List<TopicLag> topics,
         List<String> uncounted)
         implements Report {
-    /** Topics in a table: the rest is behind by less. */
+    /** The number of topics in a table; the others have less lag. */
     private static final int SHOWN = 20;
 
     public static LagReport of(MirrorReport mirror, long nowMs) {

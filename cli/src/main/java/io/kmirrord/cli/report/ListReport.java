@@ -20,8 +20,8 @@ public record ListReport(
      *
      * @param topics number of topics that were ever started
      * @param states number of partitions by state
-     * @param lagMs of the partition that is furthest behind in time, null if none is known
-     * @param sourceAwaySince in UTC, when the source last answered; null while it answers
+     * @param lagMs of the partition with the highest time lag, null if none is known
+     * @param sourceAwaySince in UTC, when the source last responded; null while it responds
      * @param sourceClusterId null until a daemon has reached the source
      * @param problem the findings in words, a lost source first; empty if there are none
      */

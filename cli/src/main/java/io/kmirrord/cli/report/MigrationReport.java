@@ -15,7 +15,7 @@ public record MigrationReport(String file, Mm2Migration migration) {
 
     private static final int WIDTH = 110;
 
-    /** Returns the mirrors as YAML, with what an operator must know as comments. */
+    /** Returns the mirrors as YAML, with notes for the operator as comments. */
     public String mirrors() {
         var comments = new ArrayList<String>();
         comments.add("Mirrors of the cluster " + Printable.line(migration.target()) + ", converted from "

@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * State of a mirror. Immutable.
  *
- * @param sourceClusterId null until a daemon has asked the source
- * @param lagMs of the partition that is furthest behind in time, null if none is known
- * @param sourceAwaySince in UTC, when the source last answered; null while it answers
- * @param notSynced groups, configs and the like that are not synced, and why; of many some of each reason
- * @param notSyncedCounts all of that by reason
+ * @param sourceClusterId null until a daemon has queried the source
+ * @param lagMs of the partition with the highest time lag, null if none is known
+ * @param sourceAwaySince in UTC, when the source last responded; null while it responds
+ * @param notSynced groups, configs and the like that are not synced, and why; a sample for each reason if there are many
+ * @param notSyncedCounts the total counts by reason
  * @param assessment of {@code evidence}
  * @param partial whether the mirror has other topics than those of {@code evidence}
  */
@@ -76,7 +76,7 @@ public record MirrorReport(
         @JsonIgnore Assessment assessment,
         @JsonIgnore boolean partial) {
     /**
-     * Puts together what is known.
+     * Builds the report from an observation.
      *
      * @param wanted which topics
      * @param evidence about those topics
@@ -123,7 +123,7 @@ public record MirrorReport(
         return assessment.health();
     }
 
-    /** Returns what rules out "healthy", most urgent first. */
+    /** Returns the findings that rule out "healthy", most urgent first. */
     @JsonProperty
     List<FindingReport> findings() {
         return assessment.findings().stream()
@@ -139,7 +139,7 @@ public record MirrorReport(
         return coordinated == null || coordinated.pointAgeMs() < 0 ? null : coordinated.pointAgeMs();
     }
 
-    /** Returns what keeps partitions from their desired states. */
+    /** Returns the problems that keep partitions from their desired states. */
     @JsonProperty
     List<Problem> problems() {
         return Problem.of(topics);
@@ -149,7 +149,7 @@ public record MirrorReport(
         return topics.stream().flatMap(topic -> topic.partitions().stream());
     }
 
-    /** Returns this with nothing but FAILED partitions, and topics that are gone at the destination. */
+    /** Returns a copy with only the FAILED partitions, and the topics that were deleted on the destination. */
     public MirrorReport onlyFailed() {
         return with(
                 topics.stream()
@@ -160,7 +160,7 @@ public record MirrorReport(
                 evidence);
     }
 
-    /** Returns this with nothing but a topic, or one partition of it such as orders-3, and what is not synced of it. */
+    /** Returns a copy with only one topic, or one partition such as orders-3, and its items that are not synced. */
     MirrorReport only(String name) {
         List<PartitionEvidence> named = evidence.partitions().stream()
                 .filter(one -> one.topic().equals(name) || one.name().equals(name))
@@ -210,7 +210,7 @@ public record MirrorReport(
         return SourceSettings.name(config);
     }
 
-    /** Returns the number of partitions by state, in order of the states' names; of topics without any, UNKNOWN. */
+    /** Returns the number of partitions by state, in order of the states' names; a topic without states counts as UNKNOWN. */
     Map<String, Long> states() {
         var counts = new TreeMap<String, Long>();
         for (var topic : topics) {
@@ -222,7 +222,7 @@ public record MirrorReport(
         return new LinkedHashMap<>(counts);
     }
 
-    /** Returns how long a copy keeps what the source removed, and how to end that. */
+    /** Returns how long a mirror partition keeps records that the source deleted, and how to end that. */
     String heldUntil(String since) {
         var waitMs = MirrorSettings.usable(config)
                 .map(settings -> settings.configs().shrinkWaitMs())
@@ -235,7 +235,7 @@ public record MirrorReport(
                         + "apply`; to keep them: " + command + "keep`";
     }
 
-    /** Settings that another release wrote, and this one does not know, are no reason to show nothing. */
+    /** Unknown settings that another release wrote must not prevent the report. */
     private static int maxAttempts(Map<String, String> config) {
         return MirrorSettings.usable(config)
                 .map(MirrorSettings::retry)

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * A finding as a move or its plan prints it. Immutable.
  *
  * @param reason as in {@code describe}; for PARTITION_FAILED, the failure code
- * @param name what {@code --accept} takes
+ * @param name the value for {@code --accept}
  * @param consequence a clause that says what the finding means for the move
  * @param remedy null unless it blocks: the remedies for a standby can discard the writes of an active cluster
  * @param causes those that are printed for this finding; none if it only repeats another finding
@@ -52,7 +52,7 @@ public record MoveFinding(
         return of(move, mirror.about(), accepted);
     }
 
-    /** Returns the same without the cost of a report of every partition. */
+    /** Returns the same findings without the cost of a report of every partition. */
     public static List<MoveFinding> of(Move move, Observation seen, Evidence evidence, Set<String> accepted) {
         return of(move, FindingReport.About.of(seen, evidence), accepted);
     }
@@ -99,27 +99,29 @@ public record MoveFinding(
                 .orElse(cause.main());
     }
 
-    /** Returns whether a planned move changes nothing because of it. */
+    /** Returns whether this finding blocks a planned move. */
     public boolean blocks() {
         return effect == MoveEffect.BLOCKS;
     }
 
-    /** Returns this for a move that it appeared too late to block. The results of the partitions show whether a transient one has ended. */
+    /**
+     * Returns a copy for a move that it appeared too late to block. The results of the partitions show whether a transient one has ended.
+     */
     public MoveFinding afterChange() {
         return blocks() ? with(rule.isTransient() ? MoveEffect.REPORTED : MoveEffect.INCOMPLETE) : this;
     }
 
-    /** Returns this with an effect that does not block. */
+    /** Returns a copy with an effect that does not block. */
     public MoveFinding with(MoveEffect other) {
         return new MoveFinding(code, reason, name, other, count, scope, text, consequence, null, rule, causes);
     }
 
-    /** Returns whether records may be missing for another reason than lag, so that neither offsets nor an RPO limit bound the loss. */
+    /** Returns whether records may be missing for a reason other than lag, so that neither offsets nor an RPO limit bound the loss. */
     public boolean lacksRecords() {
         return rule == MoveRule.MISSING || rule == MoveRule.DAMAGED;
     }
 
-    /** Returns the topics for which that holds. A name such as {@code orders-3} can be a topic or a partition, so it counts as both. */
+    /** Returns the topics that may lack records. A name such as {@code orders-3} can be a topic or a partition, so it counts as both. */
     public List<String> topicsLackingRecords() {
         return lacksRecords()
                 ? scope.stream()
@@ -129,7 +131,7 @@ public record MoveFinding(
                 : List.of();
     }
 
-    /** Returns the name, what it affects and the consequence. */
+    /** Returns the name, the affected items and the consequence. */
     public String clause() {
         String unnamed = count > scope.size() ? ", " + count + " in total" : "";
         return name + " (" + (scope.isEmpty() ? text : Texts.some(scope) + unnamed) + "): " + consequence;
@@ -177,7 +179,7 @@ public record MoveFinding(
                                 + "`), or select the other topics with --topics; --accept overrides a finding if its topics are replicating");
     }
 
-    /** Returns the addition to a figure of the loss, which counts only what follows the ends of the logs. */
+    /** Returns the addition to a figure of the loss, which counts only the records beyond the log end offsets. */
     static String uncounted(List<CauseRow> rows) {
         return rows.stream().anyMatch(row -> row.consequence() == Consequence.DIFFERENT)
                 ? ", not counting the differences above"

@@ -20,20 +20,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * State of a mirror partition. Immutable. Unknown values are null. Offsets are the last known.
  *
- * @param sourceOffset HW at the source
- * @param destinationOffset LEO at the destination
+ * @param sourceOffset high watermark on the source
+ * @param destinationOffset log end offset on the destination
  * @param lag records
- * @param lagBytes about as much, by the mean size of the records that were replicated last
- * @param lagMs since the copy last held all that the source had; grows while the source is away, or the daemon is dead
- * @param writtenPerSecond records at the source in the last minutes
- * @param copiedPerSecond the same here
- * @param sourceAwaySince in UTC, when the source last answered the daemon; null while it answers
- * @param gaps what the copy misses because the source removed it first; null if nothing
- * @param heldSince in UTC, when the copy stopped to follow the log start of the source, since that keeps much less
- * @param leader node id at the destination
+ * @param lagBytes the lag in bytes, estimated from the mean size of the most recently replicated records
+ * @param lagMs time since the mirror partition last had all of the source's records; grows while the source is unreachable or the daemon is
+ *     down
+ * @param writtenPerSecond records written on the source, over the last few minutes
+ * @param copiedPerSecond records replicated, over the same period
+ * @param sourceAwaySince in UTC, when the source last responded to the daemon; null while it responds
+ * @param gaps records that the source deleted before they were replicated; null if there are none
+ * @param heldSince in UTC, when the mirror partition stopped following the source's log start offset, because the source retains much less
+ * @param leader node id on the destination
  * @param since in UTC, when the state was entered
  * @param reason why it is not in its desired state; empty if it is
- * @param note what the daemon says besides
+ * @param note an additional message from the daemon
  * @param generation of the state
  * @param leaderEpoch of the state
  * @param lastMirrorEpoch from STOPPING on
@@ -138,7 +139,7 @@ record PartitionReport(
         return value < 0 ? null : Math.round(value);
     }
 
-    /** Returns whether nothing is left to do, or to say, for a partition with this desired state. */
+    /** Returns whether nothing is left to do or report for a partition with this desired state. */
     boolean isAsDesired(String desired) {
         return failure == null && reason.isEmpty() && state.equals(desired);
     }

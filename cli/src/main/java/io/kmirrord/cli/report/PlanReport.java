@@ -36,15 +36,15 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Output of {@code plan failover} and {@code plan promote}: what a stop would leave behind if it were done now. Immutable.
+ * Output of {@code plan failover} and {@code plan promote}: the data that an immediate stop would leave behind. Immutable.
  *
  * @param verb failover or promote
- * @param sourceClusterId null if the source never answered
- * @param sourceAwaySince in UTC, when the source last answered; null while it answers
+ * @param sourceClusterId null if the source never responded
+ * @param sourceAwaySince in UTC, when the source last responded; null while it responds
  * @param total of all topics
  * @param topics that are not stopped yet
  * @param openTransactions first offset that an open transaction holds back, by partition
- * @param transactionsUnknown partitions whose leader did not answer
+ * @param transactionsUnknown partitions whose leader did not respond
  * @param blocked partitions that cannot be stopped now, by reason
  * @param groups whose offsets are not those of the source, and why
  * @param loss the lag and the gaps, in offsets
@@ -52,7 +52,8 @@ import org.jspecify.annotations.Nullable;
  * @param missingTopics matching topics that are not replicated, or only in part
  * @param warnings other findings, and consequences of the operation
  * @param findings with their effects on the operation
- * @param obstacles for which the comparison with the source would reject a promotion, whatever is accepted; null if none is known
+ * @param obstacles for which the comparison with the source would reject a promotion, regardless of accepted findings; null if none is
+ *     known
  * @param assessed the mirror that the plan is about
  * @param notes the warnings that are neither findings nor about single topics
  */
@@ -80,7 +81,7 @@ public record PlanReport(
     static final String LOST = "Lost in a failover now";
 
     /**
-     * Reads it off what is known of a mirror.
+     * Builds the plan from the known state of a mirror.
      *
      * @param open as {@link #openTransactions}; -1 for a partition without one
      */

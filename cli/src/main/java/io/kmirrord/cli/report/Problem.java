@@ -11,11 +11,11 @@ import java.util.Map;
  *
  * @param reason the code of a failure, or a sentence
  * @param partitions such as orders-3, in order
- * @param detail of the first of them; empty if the reason says all
- * @param whatToDo empty where it passes by itself
+ * @param detail of the first of them; empty if the reason is sufficient
+ * @param whatToDo empty if the problem resolves automatically
  */
 record Problem(String reason, List<String> partitions, String detail, String whatToDo) {
-    /** Returns the problems of a mirror, in the order in which its topics meet them. */
+    /** Returns the problems of a mirror, in the order in which they first occur in its topics. */
     static List<Problem> of(List<TopicReport> topics) {
         Map<String, Problem> problems = new LinkedHashMap<>();
         for (var topic : topics) {

@@ -21,9 +21,9 @@ public record PruneReport(String verb, String mirror, List<Row> salvages) implem
         /** The request is written, and the command did not wait: {@code --no-wait}. */
         ASKED,
         DELETED,
-        /** Its daemon could not. */
+        /** Its daemon could not delete it. */
         FAILED,
-        /** Its daemon did not answer in time, or its shortened response omits this salvage. */
+        /** Its daemon did not respond in time, or its shortened response omits this salvage. */
         NO_ANSWER
     }
 

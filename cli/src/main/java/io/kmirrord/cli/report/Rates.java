@@ -27,7 +27,8 @@ record Rates(double written, double copied, boolean grew) {
         double written = activity.written();
         if (!source.isCurrent()
                 || (ahead && (written <= 0 || !report.confirmation().current()))) {
-            // The reported end offset stands still because the daemon does not fetch, not because producers are idle.
+            // The reported end offset does not advance because the daemon does not fetch, not because producers are
+            // idle.
             written = UNKNOWN;
         }
         return new Rates(written, activity.copied(), activity.grew() || (report.sourceEnd() >= 0 && ahead));

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * States whether a mirror's applications would come back after a disaster. Immutable.
+ * States whether a mirror's applications would recover after a disaster. Immutable.
  *
  * @param ready no item is open or unknown
  * @param items all of them, the most urgent first

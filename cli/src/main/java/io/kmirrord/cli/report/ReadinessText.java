@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lays out a readiness report. Every open or unknown item keeps its line; remedies give way from the end if space is short. Pure. */
+/** Lays out a readiness report. Every open or unknown item keeps its line; remedies are dropped from the end if space is short. Pure. */
 record ReadinessText(String mirror, ReadinessReport report, boolean all) {
     private static final int NAMES = 5;
     private static final int STEPS = 3;

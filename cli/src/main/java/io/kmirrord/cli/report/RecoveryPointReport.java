@@ -39,7 +39,7 @@ public record RecoveryPointReport(
         implements Report {
     private static final int NOT_COVERED_SHOWN = 20;
 
-    /** Scripts take 0 to mean that the same failover would succeed. */
+    /** Scripts interpret 0 to mean that the same failover would succeed. */
     @Override
     public int exitCode() {
         return command == null ? ExitCode.OK : ExitCode.REFUSED;

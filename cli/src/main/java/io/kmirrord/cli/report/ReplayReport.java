@@ -91,7 +91,7 @@ public record ReplayReport(
     }
 
     /**
-     * One partition's part of a transaction. Other producers' records can lie between its offsets.
+     * One partition's part of a transaction. Other producers' records can be between its offsets.
      *
      * @param firstOffset 0 if its start is unknown
      * @param lastOffset inclusive

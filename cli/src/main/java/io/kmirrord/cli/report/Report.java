@@ -8,12 +8,12 @@ public interface Report {
     /** Returns the text for stdout. */
     String print();
 
-    /** Returns the same; with {@code all}, a report that summarizes lists every topic and detail. */
+    /** Returns the text for stdout; with {@code all}, a report that summarizes lists every topic and detail. */
     default String print(boolean all) {
         return print();
     }
 
-    /** Returns the exit code that says it to scripts. */
+    /** Returns the exit code that reports the result to scripts. */
     default int exitCode() {
         return ExitCode.OK;
     }

@@ -29,7 +29,7 @@ public record RpoLimitsReport(List<Row> limits, List<SourceFinding> onSource, Li
 
     record SourceFinding(String mirror, FindingReport finding) {}
 
-    /** Reads them on the view's thread. */
+    /** Reads the limits on the view's thread. */
     public static RpoLimitsReport of(StateView view) {
         List<Row> limits = new ArrayList<>();
         for (String mirror : view.mirrors()) {

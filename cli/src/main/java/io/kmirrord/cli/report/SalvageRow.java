@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A salvage. Immutable.
  *
- * @param fromOffset first offset that the cut removed
+ * @param fromOffset first offset that the truncation removed
  * @param endOffset offset after the last
  * @param crc32c of the file
  * @param path of the file on that host

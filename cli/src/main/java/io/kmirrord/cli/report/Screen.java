@@ -88,7 +88,7 @@ final class Screen {
         append(body, lines);
     }
 
-    /** Adds indented lines, which follow the headline directly if nothing is more important. To be called after {@link #causes}. */
+    /** Adds indented lines, which follow the headline directly if nothing is more important. Must be called after {@link #causes}. */
     void facts(List<String> lines) {
         List<String> indented = lines.stream().map(line -> INDENT + line).toList();
         if (causes.isEmpty() && head.size() == 1) {

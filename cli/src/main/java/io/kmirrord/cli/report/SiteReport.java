@@ -127,7 +127,7 @@ public record SiteReport(
         }
     }
 
-    /** Returns the code that all mirrors share, or else PARTIAL. A preview has that of its worst mirror. */
+    /** Returns the code that all mirrors share, or else PARTIAL. A preview has the code of its worst mirror. */
     @Override
     public int exitCode() {
         int worst = mirrors.stream()

@@ -10,11 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An unfinished switchover away from this cluster. Its mirror is on the other cluster, so it is no part of a mirror's report.
- * Immutable.
+ * An unfinished switchover away from this cluster. Its mirror is on the other cluster, so it is not part of a mirror's report. Immutable.
  */
 public record SwitchoverReport(String mirror, String destinationClusterId, FindingReport finding) {
-    /** Reads them on the view's thread. */
+    /** Reads the unfinished switchovers on the view's thread. */
     public static List<SwitchoverReport> of(StateView view) {
         return UnfinishedSwitchover.of(view).stream().map(SwitchoverReport::of).toList();
     }

@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
  *
  * @param done whether every subject was compared with the source
  * @param message of the daemon
- * @param topics by what became of them: {@code started}, {@code grown}, {@code stopped}
+ * @param topics by result: {@code started}, {@code grown}, {@code stopped}
  * @param notSynced how much of each subject is not synced
  */
 public record SyncNowReport(
         String mirror, boolean done, String message, Map<String, String> topics, Map<String, Integer> notSynced)
         implements Report {
 
-    /** Reads what the daemon answered; details that this release does not know are left out. */
+    /** Reads the daemon's response. Details that this release does not know are omitted. */
     public static SyncNowReport of(String mirror, RecordValue.Outcome outcome) {
         SyncOutcome response = SyncOutcome.of(outcome.details());
         return new SyncNowReport(

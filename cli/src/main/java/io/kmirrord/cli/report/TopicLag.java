@@ -14,15 +14,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lag of the copy of a topic, or of several. Immutable. Unknown values are null; sums leave out partitions of which
- * nothing is known.
+ * Replication lag of one or several topics. Immutable. Unknown values are null; sums leave out partitions whose values are unknown.
  *
- * @param unknown partitions of which it is not known how many records are missing
- * @param records that are at the source and not here
- * @param bytes about as much
- * @param behindMs of the partition that is furthest behind in time
- * @param writtenPerSecond records at the source in the last minutes
- * @param copiedPerSecond the same here
+ * @param unknown partitions whose lag in records is unknown
+ * @param records that are on the source and not on the destination
+ * @param bytes the estimated size of those records
+ * @param behindMs of the partition with the highest time lag
+ * @param writtenPerSecond records written on the source, over the last few minutes
+ * @param copiedPerSecond records replicated, over the same period
  * @param certainty of {@code records}
  * @param asOf in UTC, the time of {@code records}
  * @param reason why {@code records} is not exact
@@ -117,7 +116,7 @@ record TopicLag(
         return writtenPerSecond == 0 && written ? "<1" : writtenPerSecond.toString();
     }
 
-    /** Returns when the copy will have everything if both sides go on as in the last minutes. */
+    /** Returns when the destination will catch up if the rates of the last few minutes continue. */
     String trend() {
         if (records == null || unconfirmed > 0 || (records == 0 && unknown > 0)) {
             return "-";

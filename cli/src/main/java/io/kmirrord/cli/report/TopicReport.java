@@ -67,7 +67,7 @@ record TopicReport(
         return with(partitions.stream().filter(PartitionReport::isFailed).toList());
     }
 
-    /** Returns this if it has the name, this with one partition if that has it, null otherwise. */
+    /** Returns this report if the name is the topic's, a copy with one partition if the name is that partition's, and otherwise null. */
     @Nullable
     TopicReport only(String name) {
         if (name.equals(topic)) {
@@ -94,7 +94,7 @@ record TopicReport(
                 deleted);
     }
 
-    /** Returns since when its partitions are in their states, and since when they should be. */
+    /** Returns when its partitions entered their states, and when the desired state was requested. */
     String history() {
         return partitions.stream()
                 .map(row -> topic + "-" + row.partition() + " is " + row.state()

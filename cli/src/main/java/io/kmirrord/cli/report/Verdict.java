@@ -22,7 +22,7 @@ final class Verdict {
 
     private Verdict() {}
 
-    /** Returns the sentence: healthy, or the worst that is wrong. */
+    /** Returns the sentence: healthy, or the worst problem. */
     static String of(MirrorReport mirror, List<Cause> causes, CauseRows rows) {
         var name = "mirror " + mirror.mirror();
         if (isEmpty(mirror)) {

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param verdict EQUAL, DIFFERENT, INCOMPLETE (something cannot be compared now) or UNDER_WAY
  * @param partitions that are to be compared
- * @param compared those of them that were
- * @param since begin of the oldest of their comparisons, in UTC; null if none was compared
+ * @param compared the partitions that were compared
+ * @param since start of the oldest of their comparisons, in UTC; null if none was compared
  * @param bytes that were read from the source
- * @param excusedByCompaction records that one of source and replica lacks, added over the replicas
+ * @param excusedByCompaction records that either the source or the replica lacks, summed over the replicas
  * @param moreDifferences how many differences are not listed
  * @param olderOnSource offsets that only the source has, below the destination's log start offsets
  */
@@ -55,7 +55,7 @@ public record VerifyReport(
     }
 
     /**
-     * A difference: offsets at which the replica of a node does not hold what the source's leader holds.
+     * A difference: offsets at which the replica of a node differs from the source's leader.
      *
      * @param cluster of the node
      */
@@ -71,9 +71,9 @@ public record VerifyReport(
     /**
      * A partition that was not compared to its end.
      *
-     * @param comparedTo offset below which it was, null for nothing
+     * @param comparedTo offset below which it was compared, null if nothing was
      * @param ofOffset where the comparison ends, null if not known
-     * @param reason null while it only takes its time
+     * @param reason null while the comparison is running normally
      * @param ended whether it will not be compared any further by this request
      */
     public record NotCompared(

@@ -17,7 +17,10 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The values on a command line or in an HTTP request. Each words its errors in its own terms. An undeclared option is absent. For one thread. */
+/**
+ * The values on a command line or in an HTTP request. Each implementation phrases its errors in its own terms. An undeclared option is
+ * absent. For one thread.
+ */
 public interface Arguments {
     /** Returns the mirror's name; empty if the operation is about all mirrors. */
     Optional<String> namedMirror();

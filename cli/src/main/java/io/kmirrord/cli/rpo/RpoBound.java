@@ -5,7 +5,7 @@ package io.kmirrord.cli.rpo;
  * The bound that a topic's RPO limit puts on the loss of its failover. Immutable.
  *
  * @param proven whether the limit bounds the loss, under the conditions in the report's notes
- * @param untilFailover whether the bound excludes what the source accepts after an automatic release
+ * @param untilFailover whether the bound excludes the records that the source accepts after an automatic release
  * @param plusTruncation whether a consistent failover has truncated further records
  */
 public record RpoBound(String topic, long maxMs, boolean proven, boolean untilFailover, boolean plusTruncation) {}

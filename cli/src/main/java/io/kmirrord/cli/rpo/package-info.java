@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** RPO limits: what a source stores, and what they mean for the other commands. Pure. */
+/** RPO limits as a source stores them, and their effects on the other commands. Pure. */
 @NullMarked
 package io.kmirrord.cli.rpo;
 

@@ -21,23 +21,23 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
 /**
- * Copies a salvage for use by Kafka's tools, and checks it meanwhile. Files get their names once all is checked, the
+ * Copies a salvage for use by Kafka's tools, and verifies it while copying. The files get their final names after verification, the
  * manifest last; nothing is overwritten. Blocks.
  *
- * @param salvage as the state topic says, so that its path is of the host that it names
+ * @param salvage as recorded in the state topic, so its path is on the host that it names
  */
 public record SalvageExport(RecordKey.Salvage key, RecordValue.Salvage salvage) {
-    /** Half of what Kafka takes in one segment. */
+    /** Half of Kafka's maximum segment size. */
     public static final long SEGMENT_BYTES = 1L << 30;
 
     private static final int BATCH_HEAD_BYTES = 12;
     private static final int BUFFER_BYTES = 1 << 16;
 
     /**
-     * Copies.
+     * Copies the salvage.
      *
-     * @param dir made if it is not there
-     * @param segmentBytes of one file at most, but for a single larger batch
+     * @param dir created if it does not exist
+     * @param segmentBytes the maximum size of a file, unless a single batch is larger
      * @return the files, the manifest last
      * @throws io.kmirrord.cli.io.CliException SALVAGE_ELSEWHERE, SALVAGE_DAMAGED, EXPORT_EXISTS, FILE_DENIED, BAD_FILE
      */
@@ -115,7 +115,7 @@ public record SalvageExport(RecordKey.Salvage key, RecordValue.Salvage salvage) 
         }
     }
 
-    /** Copies one batch and returns its size; of its head only offset and length are checked. */
+    /** Copies one batch and returns its size. Only the offset and length in its header are checked. */
     private long copyBatch(InputStream in, SegmentFiles files, long at) throws IOException {
         var head = in.readNBytes(BATCH_HEAD_BYTES);
         if (head.length < BATCH_HEAD_BYTES) {

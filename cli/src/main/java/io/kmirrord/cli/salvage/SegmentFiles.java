@@ -15,8 +15,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches written to files that Kafka's tools read as segments: each is called by its first offset, and below the 2 GiB
- * that they take. Drafts until {@link #publish}; without it {@link #close} leaves nothing. For one thread.
+ * Writes batches to files that Kafka's tools read as segments: each is named after its first offset, and is below their 2 GiB limit. The
+ * files are temporary until {@link #publish}; without it, {@link #close} deletes them. For one thread.
  */
 final class SegmentFiles implements AutoCloseable {
     private static final String DRAFT = ".tmp";
@@ -32,7 +32,7 @@ final class SegmentFiles implements AutoCloseable {
         this.segmentBytes = segmentBytes;
     }
 
-    /** Returns where the next bytes of a batch go; all of them, before this is called again. */
+    /** Returns the stream for the next batch, which must be written completely before the next call. */
     OutputStream next(long baseOffset, long size) throws IOException {
         var current = out;
         if (current == null || written + size > segmentBytes) {
@@ -66,14 +66,14 @@ final class SegmentFiles implements AutoCloseable {
         }
     }
 
-    /** Gives the files their names; returns them in order. */
+    /** Gives the files their final names, and returns them in order. */
     List<Path> publish() throws IOException {
         endFile();
         var files = new ArrayList<Path>();
         for (var draft : List.copyOf(drafts)) {
             var name = draft.getFileName().toString();
             var file = dir.resolve(name.substring(0, name.length() - DRAFT.length()));
-            // Not replacing: what appeared meanwhile is somebody else's.
+            // Does not replace: a file that appeared meanwhile belongs to another process.
             Files.move(draft, file);
             drafts.remove(draft);
             files.add(file);

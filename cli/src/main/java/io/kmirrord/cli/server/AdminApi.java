@@ -53,7 +53,7 @@ public final class AdminApi implements AutoCloseable {
     private final JsonNode openApi = OpenApi.document();
 
     /**
-     * Connects to nothing yet.
+     * Does not connect yet.
      *
      * @param server its notes are the server's log
      * @param evaluation whether callers are not authenticated
@@ -176,7 +176,7 @@ public final class AdminApi implements AutoCloseable {
                 return respond(state);
             } catch (CliException e) {
                 ApiResponse failed = ApiResponse.of(e);
-                // The server's own trouble with Kafka can name its principal, addresses and any record.
+                // The server's own Kafka errors can name its principal, addresses and any record.
                 return failed.status() >= 500 || failed.status() == 409
                         ? failure(e, () -> new Disclosure(Visibility.NONE, mirror, true))
                         : failed;
@@ -215,7 +215,7 @@ public final class AdminApi implements AutoCloseable {
             Actions.Action action = admit(state, input);
             Supplier<Disclosure> disclosure = () -> disclosure(state, input.quotesCoordinator());
             if (target.route() != Route.CREATE) {
-                // If it cannot be opened, the disclosure of that error must not try again.
+                // If it cannot be opened, the disclosure of that error must not retry.
                 state.get();
             }
             try {
@@ -225,7 +225,7 @@ public final class AdminApi implements AutoCloseable {
             }
         }
 
-        /** Completes the authorization with what the state topic says about the mirror. */
+        /** Completes the authorization with the mirror's data in the state topic. */
         private Actions.Action admit(LazyState state, Input input) {
             // A failover reads its source among the named clusters, to find out whether an RPO limit was released.
             Endpoint cluster = server.cluster();

@@ -96,7 +96,7 @@ record Admission(Input input, String mirror, boolean administrator) {
         }
         MirrorSnapshot facts = MirrorSnapshot.of(view, mirror);
         TopicPatterns patterns = Patterns.parse(input.list(Field.TOPICS));
-        // A request that its operation rejects could be repeated without end.
+        // A request that its operation rejects could be repeated indefinitely.
         if (!patterns.unmatchedBy(facts.topics().keySet()).isEmpty()) {
             return false;
         }

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reduces a document to what a caller who is not an administrator may see. Numbers and flags stay, so totals and health describe the
- * whole mirror. Every other field must be listed here, so a field that a report gains is left out until it has been classified. Pure.
+ * Reduces a document to the parts that a caller who is not an administrator may see. Numbers and flags stay, so totals and health describe
+ * the whole mirror. Every other field must be listed here, so a field that a report gains is left out until it has been classified. Pure.
  *
  * @param mirror that the current part of the document is about
  * @param quotesCoordinator see {@link Input#quotesCoordinator}; the names in such sentences are unknown, so all are withheld
@@ -107,15 +107,15 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
             case "remedy" -> remedy(parent, value);
             // The remedies of a source check are fixed sentences.
             case "whatToDo" -> parent.has("ok") ? value : sentences(value);
-            // Those of a readiness item name principals. The others are the command's own plan.
+            // The steps of a readiness item name principals. The others are the command's own plan.
             case "steps" -> parent.has("risk") ? null : unquoted().sentences(value);
             case "notes" -> (isCompleteEndOfDrill(parent) ? unquoted() : this).sentences(value);
-            // Those of describe are about the whole state topic.
+            // The warnings of describe are about the whole state topic.
             case "warnings" ->
                 parent.has("mirror") ? sentences(value) : quoting().sentences(value);
             case "obstacles" -> quoting().sentences(value);
             case "notSynced" -> quoting().nested(value);
-            // These are about another cluster's mirror, whose topics are not known here.
+            // These are about another cluster's mirror, whose topics are not known on this cluster.
             case "onSource", "unfinishedSwitchovers" -> quoting().nested(value);
             case "error" -> error(value);
             case "config", "settings" -> entries(value, key -> key, Disclosure::setting);

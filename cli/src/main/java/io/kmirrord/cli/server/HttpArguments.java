@@ -90,7 +90,7 @@ record HttpArguments(Invocation call, Input input) implements Arguments {
         if (value.compareTo(MAX_WAIT) > 0) {
             throw invalid(field, "must be at most 1h");
         }
-        // A dry run would keep its request's slot after the client has gone.
+        // A dry run would keep its request's slot after the client has disconnected.
         return field == Field.TIMEOUT && input.isQuery() && value.compareTo(absent) > 0 ? absent : value;
     }
 }

@@ -24,7 +24,7 @@ record Input(Route route, Map<Field, JsonNode> values) {
     /** The length of the longest pattern. */
     private static final int MAX_TEXT = 1_000;
 
-    /** Rejects whatever it would otherwise ignore, because a misspelled {@code topics} or {@code dryRun} would widen an operation. */
+    /** Rejects any input that it would otherwise ignore, because a misspelled {@code topics} or {@code dryRun} would widen an operation. */
     static Input of(Route route, ApiRequest request) {
         if (route.changes() ? !request.query().isEmpty() : !request.body().isEmpty()) {
             throw CliError.API_BAD_REQUEST.with(

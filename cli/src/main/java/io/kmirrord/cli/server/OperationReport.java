@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param by the authenticated principal
  * @param at in UTC, when it was accepted
- * @param exitCode as of {@code mirrorctl}; null until it has ended
+ * @param exitCode as {@code mirrorctl} would return it; null until it has ended
  * @param truncated whether lists or texts were shortened to be stored
  */
 record OperationReport(

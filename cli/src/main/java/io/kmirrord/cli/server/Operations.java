@@ -49,7 +49,7 @@ final class Operations implements AutoCloseable {
     /** Short, because no server runs a claim whose write has timed out. The winner renews it immediately. */
     private static final Duration CLAIM_LEASE = RENEWAL.multipliedBy(2);
 
-    /** Apart from the others, which wait for their timeouts once the source is lost. */
+    /** Separate from the other operations, which wait for their timeouts once the source is lost. */
     private final Slots failovers = new Slots(MAX_RUNNING, 4);
 
     private final Slots others = new Slots(MAX_RUNNING, 4);
@@ -93,7 +93,7 @@ final class Operations implements AutoCloseable {
      * Returns the receipt of a request, and starts its operation unless it was accepted before.
      *
      * @param admit checks a new request and returns its action
-     * @throws CliException API_KEY_REUSED, API_BUSY, and what {@code admit} throws; the operation has then not started
+     * @throws CliException API_KEY_REUSED, API_BUSY, and the errors of {@code admit}; the operation has then not started
      */
     Receipt submit(Invocation call, LazyState state, Input input, String id, Supplier<Actions.Action> admit) {
         Receipt receipt = find(state, call.mirror(), id, call.clock())

@@ -65,12 +65,12 @@ record Receipt(String fingerprint, boolean quotesCoordinator, OperationReport op
                 : Optional.empty();
     }
 
-    /** Returns what is stored while the operation runs. Its state is UNKNOWN, for servers that know no leases. */
+    /** Returns the receipt that is stored while the operation runs. Its state is UNKNOWN, for servers that do not support leases. */
     Receipt renewed(long nowMs) {
         return new Receipt(fingerprint, quotesCoordinator, operation.unknown(), nowMs + LEASE.toMillis());
     }
 
-    /** Returns what a stored receipt means at a time. */
+    /** Returns the effective state of a stored receipt at a given time. */
     Receipt asOf(long nowMs) {
         return operation.exitCode() != null
                 ? this

@@ -74,7 +74,7 @@ enum Route {
     SWITCHOVER("POST", "/{mirror}/switchover", Role.ADMINISTRATOR_OF_BOTH, Switchover.SYNTAX),
     FAILBACK("POST", "/{mirror}/failback", Role.ADMINISTRATOR_OF_BOTH, Failback.SYNTAX);
 
-    /** The least that a caller must be. */
+    /** The minimum role that a caller must have. */
     enum Role {
         READER("DESCRIBE on the mirror"),
         OWNER("ALTER on the mirror and its topics"),

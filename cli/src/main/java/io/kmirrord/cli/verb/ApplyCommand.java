@@ -62,7 +62,8 @@ final class ApplyCommand extends ClusterVerb {
         wanted.forEach(mirror -> decisions.put(mirror.mirror(), view -> new ApplyPlan(mirror).decide(view, stamp)));
         var rows = new ArrayList<Row>();
         try (var destination = open(!dryRun && !wanted.isEmpty())) {
-            // All are decided before the first is written: one that is refused must not leave half of the file applied.
+            // All plans are computed before the first is written: a rejected one must not leave half of the file
+            // applied.
             new AddressCheck(invocation()).run(destination, decisions.values());
             decisions.forEach((mirror, decide) -> rows.add(carryOut(destination, mirror, decide, stamp)));
             if (prune) {
@@ -78,7 +79,7 @@ final class ApplyCommand extends ClusterVerb {
         return print(new ApplyReport(dryRun, rows));
     }
 
-    /** Decides anew, as time has passed, and writes. */
+    /** Recomputes the plan, because time has passed, and writes it. */
     private Row carryOut(Destination destination, String mirror, Function<StateView, Plan> decide, Stamp stamp) {
         if (dryRun) {
             return Row.of(mirror, destination.readToEnd(decide));
@@ -95,7 +96,10 @@ final class ApplyCommand extends ClusterVerb {
         }
     }
 
-    /** Deletes what was never started. What was stopped knows where it ended, and a file must not make a failback copy everything. */
+    /**
+     * Deletes mirrors that were never started. A stopped mirror records where it ended, and a file must not force a failback to replicate
+     * everything.
+     */
     private List<Row> prune(Destination destination, Set<String> named, Stamp stamp) {
         var others = destination.readToEnd(view -> MirrorSnapshot.of(
                 view,

@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.CommonClientConfigs;
 import picocli.CommandLine.Option;
 
-/** Options of every verb that talks to a cluster; accepted before the verb and after it. Filled by the parser. */
+/** Options of every verb that connects to a cluster; accepted before the verb and after it. Filled by the parser. */
 public final class ClusterOptions {
     static final String BOOTSTRAP_VARIABLE = "MIRRORCTL_BOOTSTRAP_SERVER";
     static final String CONFIG_VARIABLE = "MIRRORCTL_COMMAND_CONFIG";
-    /** Of opening and of each call. Above the 25 s for which a dead writer may leave a transaction open. */
+    /** Timeout for opening and for each call. Longer than the 25 s for which a dead writer may leave a transaction open. */
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
 
     @Option(
@@ -64,7 +64,7 @@ public final class ClusterOptions {
     /** The definition of {@link #cluster}, once it has been read. */
     private Optional<NamedCluster> named = Optional.empty();
 
-    /** Returns the options that were given here, as they are written. */
+    /** Returns the options that were set in this instance, as they are written. */
     public List<String> given() {
         return Stream.of(
                         cluster.map(value -> "--cluster"),
@@ -77,7 +77,7 @@ public final class ClusterOptions {
                 .toList();
     }
 
-    /** Returns these options, with the other options where something is not given here. */
+    /** Returns these options, with missing values taken from the other options. */
     ClusterOptions or(ClusterOptions other) {
         var merged = new ClusterOptions();
         merged.cluster = cluster.or(() -> other.cluster);

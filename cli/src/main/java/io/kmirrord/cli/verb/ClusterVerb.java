@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** A verb that talks to the destination. */
+/** A verb that connects to the destination. */
 @Command(mixinStandardHelpOptions = true, versionProvider = VersionProvider.class)
 abstract class ClusterVerb implements Callable<Integer> {
 
@@ -32,7 +32,7 @@ abstract class ClusterVerb implements Callable<Integer> {
     @Mixin
     private ClusterOptions after = new ClusterOptions();
 
-    /** Set when the command begins to run. */
+    /** Set when the command starts to run. */
     private ClusterOptions options = new ClusterOptions();
 
     @Override
@@ -46,7 +46,7 @@ abstract class ClusterVerb implements Callable<Integer> {
         }
     }
 
-    /** Does it; returns the exit code. */
+    /** Runs the command and returns the exit code. */
     abstract int run();
 
     final Context context() {
@@ -76,7 +76,7 @@ abstract class ClusterVerb implements Callable<Integer> {
         return report.exitCode();
     }
 
-    /** Prints a result as the operator wants it: the document, or the text. */
+    /** Prints a result in the requested format: as a document or as text. */
     final void print(Object document, Supplier<String> text) {
         var format = format();
         String result = format.isDocument() ? format.document(document) : text.get();

@@ -21,7 +21,7 @@ public record Context(
         Operator operator,
         Clock clock,
         Supplier<String> ids) {
-    /** Returns that of the program. */
+    /** Returns the context of the program. */
     public static Context of(Console console) {
         return new Context(
                 console,

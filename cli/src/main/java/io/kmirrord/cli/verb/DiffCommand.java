@@ -65,7 +65,7 @@ final class DiffCommand extends MirrorVerb {
                     key,
                     expiresMs,
                     message -> List.of());
-            // As large as a record may be, and of no use to anybody else.
+            // The outcome can be as large as the record size limit, and no other client needs it.
             requests.remove(List.of(new RecordKey.RequestOutcome(mirror, key.requestId())));
             if (!outcome.done()) {
                 throw refusal(outcome);

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
             "Bytes are estimated from the mean size of recently replicated records. Rates and the trend cover the last few minutes."
         })
 final class LagCommand extends MirrorRequestVerb<Lag> {
-    /** Nobody opens it: to wait for it is to pause. */
+    /** Never counted down, so waiting for it only pauses. */
     private static final CountDownLatch NEVER = new CountDownLatch(1);
 
     @Option(

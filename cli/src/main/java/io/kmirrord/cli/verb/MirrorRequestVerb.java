@@ -29,7 +29,7 @@ abstract class MirrorRequestVerb<R extends Request<? extends Report>> extends Re
 
     /** Prints a summary of a report, or with {@code --all} the whole report. Returns its exit code. */
     final int show(Report report) {
-        // A command that cannot be asked for the details never summarizes.
+        // A command without an option for the details never summarizes.
         print(
                 report,
                 () -> report.print(

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The command {@code mirrorctl} itself: what its verbs share. Filled by the parser. */
+/** The command {@code mirrorctl} itself: the state that its verbs share. Filled by the parser. */
 @Command(
         name = "mirrorctl",
         description = "Mirrors Kafka topics byte for byte into stock Kafka brokers.",

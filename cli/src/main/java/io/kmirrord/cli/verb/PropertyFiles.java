@@ -22,7 +22,7 @@ final class PropertyFiles {
     }
 
     /**
-     * Splits assignments; a later one of a key wins.
+     * Splits assignments; the last one for a key wins.
      *
      * @throws io.kmirrord.cli.io.CliException BAD_ASSIGNMENT
      */

@@ -37,7 +37,7 @@ final class SalvageListCommand extends ClusterVerb {
     }
 
     private List<SalvageRow> rows(StateView view) {
-        // Refuses a name that nobody has.
+        // Rejects an unknown mirror name.
         mirror.ifPresent(name -> Salvages.of(view, name));
         return view.salvages().entrySet().stream()
                 .filter(entry ->

@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         })
 final class SalvagePruneCommand extends MirrorVerb {
     private static final String VERB = "salvage prune";
-    /** As long a request stands at least: 10 min if nobody waits, else the wait. */
+    /** The minimum lifetime of a request: 10 min if the command does not wait, otherwise the duration of the wait. */
     private static final long UNWATCHED_MS = 600_000;
 
     private static final long WATCHED_MS = 60_000;
@@ -108,7 +108,7 @@ final class SalvagePruneCommand extends MirrorVerb {
     }
 
     /**
-     * Answer of a daemon about the salvages of a request.
+     * A daemon's response about the salvages of a request.
      *
      * @param problems by id, of those that differ from the result
      */

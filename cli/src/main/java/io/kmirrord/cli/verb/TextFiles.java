@@ -31,7 +31,7 @@ final class TextFiles {
                         : OperatorFiles.text(Path.of(file)));
     }
 
-    /** As {@link #read(String)}, for whatever the function makes of the file. */
+    /** Like {@link #read(String)}, but returns the result of the function that reads the file. */
     static <T> T read(Object file, Reading<T> reading) {
         try {
             return reading.run();

@@ -52,7 +52,7 @@ public final class Verbs {
             synopsisSubcommandLabel = "COMMAND")
     static final class Rpo {}
 
-    /** Returns whether a command, or what stands below it, takes the options of clusters. */
+    /** Returns whether a command, or one of its subcommands, takes the cluster options. */
     public static boolean talksToACluster(CommandSpec command) {
         return command.userObject() instanceof ClusterVerb
                 || command.userObject() instanceof CommandLine.HelpCommand

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class ClientErrorsTest {
     @ParameterizedTest
     @EnumSource(Reason.class)
-    void everyReasonOfTheStateTopicHasANumberAndKeepsItsText(Reason reason) {
+    void everyStateTopicFailureHasAnErrorCodeAndKeepsItsMessage(Reason reason) {
         var failure = ClientErrors.of(new StateTopicException(reason, "what is the matter"));
         assertThat(failure).isInstanceOf(CliException.class).hasMessageContaining("what is the matter");
     }
@@ -38,12 +38,12 @@ final class ClientErrorsTest {
         "TIMEOUT, OUT_OF_TIME",
         "NOT_EMPTY, IMPORT_REFUSED"
     })
-    void aReasonHasTheErrorOfItsKind(Reason reason, CliError error) {
+    void eachReasonMapsToTheErrorOfItsKind(Reason reason, CliError error) {
         assertThat(errorOf(new StateTopicException(reason, ""))).isEqualTo(error);
     }
 
     @Test
-    void errorsOfTheClientsAreToldApart() {
+    void clientErrorsAreDistinguished() {
         assertThat(errorOf(new TopicAuthorizationException("no"))).isEqualTo(CliError.NOT_AUTHORIZED);
         assertThat(errorOf(new SaslAuthenticationException("no"))).isEqualTo(CliError.LOGIN_REFUSED);
         assertThat(errorOf(new TimeoutException("no"))).isEqualTo(CliError.UNREACHABLE);
@@ -63,7 +63,7 @@ final class ClientErrorsTest {
     }
 
     @Test
-    void aRefusedLoginNamesTheSetting() {
+    void anAuthenticationFailureNamesTheSetting() {
         assertThat(remedyOf(new SaslAuthenticationException("invalid credentials")))
                 .contains("sasl.jaas.config");
         assertThat(remedyOf(new UnsupportedSaslMechanismException("no"))).contains("sasl.mechanism");

@@ -12,14 +12,14 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class KafkaDestinationsTest {
-    /** Little above what the client allows one request. */
+    /** Slightly above the client's request timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final List<String> notes = new ArrayList<>();
     private final Destinations destinations = new KafkaDestinations(notes::add);
 
     @Test
-    void aClusterThatDoesNotAnswerIsUnreachable() {
+    void aClusterThatDoesNotRespondIsUnreachable() {
         var nobody = StateTopicConfig.of("127.0.0.1:1").withTimeout(TIMEOUT);
         assertThatThrownBy(() -> destinations.open(nobody, false, Clock.systemUTC()))
                 .hasMessageContaining("KM4001")
@@ -27,7 +27,7 @@ final class KafkaDestinationsTest {
     }
 
     @Test
-    void propertiesThatKafkaDoesNotTakeAreNamed() {
+    void propertiesThatKafkaRejectsAreNamed() {
         var bad = StateTopicConfig.of(Map.of("bootstrap.servers", "127.0.0.1:1", "security.protocol", "SSLL"))
                 .withTimeout(TIMEOUT);
         assertThatThrownBy(() -> destinations.open(bad, false, Clock.systemUTC()))

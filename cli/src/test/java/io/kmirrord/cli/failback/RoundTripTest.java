@@ -138,7 +138,7 @@ final class RoundTripTest {
     }
 
     @Test
-    void eachMirrorHasItsOwnReverseAndReturnsAsItWas() {
+    void eachMirrorHasItsOwnReverseAndIsUnchangedAfterARoundTrip() {
         createTwoMirrors();
         List<Object> before = List.of(east.content("a"), east.content("b"));
         for (int trip = 0; trip < 2; trip++) {
@@ -167,7 +167,7 @@ final class RoundTripTest {
     }
 
     @Test
-    void norIsAReplacedTopicThatWasStoppedEarlier() {
+    void aReplacedTopicThatWasStoppedEarlierIsNotToBeDeletedEither() {
         topics.add("a-2");
         createTwoMirrors();
         east.desire("a", "a-1", Desired.STOPPED);
@@ -350,7 +350,7 @@ final class RoundTripTest {
 
     @ParameterizedTest
     @CsvSource({"0,1", "1,1", "2,2"})
-    void theReverseMirrorHasRoundsByDefaultOnlyIfTheForwardMirrorHas(int forward, int expected) {
+    void theReverseMirrorDefaultsToRoundsOnlyIfTheForwardMirrorUsesThem(int forward, int expected) {
         topics.add("a-1");
         TopicPatterns includes = Patterns.parse(List.of("a-.*"));
         east.apply(new CreatePlan("a", Map.of("source.profile", "west"), includes, Patterns.parse(List.of()), forward)

@@ -37,14 +37,14 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** A destination in memory, and mirrorctl before it. The clock stands but for questions. Confined to one thread. */
+/** An in-memory destination, and mirrorctl connected to it. The clock advances only during prompts. Confined to one thread. */
 public final class FakeCluster {
     public static final long NOW_MS = Instant.parse("2026-12-01T12:00:00Z").toEpochMilli();
 
     public final FakeStateTopic state = new FakeStateTopic();
     public final Map<String, DestinationTopic> topics = new TreeMap<>();
     public final Map<PartitionId, PartitionProgress> progress = new HashMap<>();
-    /** Reports of some minutes ago. */
+    /** Reports from a few minutes ago. */
     public final Map<PartitionId, PartitionProgress> earlier = new HashMap<>();
     /** First offsets that open transactions hold back. */
     public final Map<TopicPartition, Long> transactions = new HashMap<>();
@@ -78,7 +78,7 @@ public final class FakeCluster {
     public final Map<String, Integer> minInSync = new HashMap<>();
     /** The effective configs of the topics for which they can be read. */
     public final Map<String, Map<String, String>> configs = new HashMap<>();
-    /** That are up. */
+    /** The running brokers. */
     public Set<Integer> brokers = Set.of(1, 2);
 
     public Set<Integer> fencedBrokers = Set.of();
@@ -94,17 +94,17 @@ public final class FakeCluster {
     private final Map<Object, FakeCluster> others = new HashMap<>();
     private @Nullable StateTopicConfig opened;
 
-    /** From now on opening the destination fails so. */
+    /** Makes subsequent attempts to open the destination fail with the given exception. */
     public void failOpening(Supplier<RuntimeException> failure) {
         unreachable = failure;
     }
 
-    /** Sets the answer to every question, the mirror's name at first; null without a terminal. */
+    /** Sets the input for every prompt, which is initially the mirror's name; null simulates no terminal. */
     public void type(@Nullable String answer) {
         typed = answer;
     }
 
-    /** Sets how long every answer takes from now on. */
+    /** Sets how long the operator takes at each subsequent prompt. */
     public void typeFor(Duration time) {
         typing = time;
     }

@@ -21,8 +21,8 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /**
- * A state topic that is read the moment it is written. Every write is handed to a reaction, which plays the daemons: what
- * it returns is written next. Reads and writes are thread-safe.
+ * A state topic whose writes are visible immediately. Every write is passed to a reaction that simulates the daemons, and the records that
+ * it returns are written next. Reads and writes are thread-safe.
  */
 public final class FakeStateTopic implements StateTopic, StateWriter {
     private final StateView view = new StateView();
@@ -36,7 +36,7 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
     private Set<Integer> unreadable = Set.of();
     private Health health = Health.HEALTHY;
 
-    /** What is there before the command runs; no reaction to it. */
+    /** Adds records that exist before the command runs, without triggering the reaction. */
     public void seed(StateRecord... records) {
         for (var record : records) {
             view.apply(record);
@@ -47,7 +47,7 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
         reaction = value;
     }
 
-    /** Adds to the present reaction. */
+    /** Adds to the current reaction. */
     public void also(Function<StateRecord, List<StateRecord>> more) {
         Function<StateRecord, List<StateRecord>> first = reaction;
         reaction = record -> Stream.concat(first.apply(record).stream(), more.apply(record).stream())
@@ -59,7 +59,7 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
         lost = value;
     }
 
-    /** Called before each question to the view. */
+    /** Called before each query of the view. */
     public void beforeRead(Consumer<StateView> value) {
         beforeRead = value;
     }
@@ -77,7 +77,7 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
         health = value;
     }
 
-    /** Returns what commands wrote, in order; what the daemons wrote is left out. */
+    /** Returns the records that commands wrote, in order, without those of the daemons. */
     public synchronized List<StateRecord> written() {
         return List.copyOf(written);
     }

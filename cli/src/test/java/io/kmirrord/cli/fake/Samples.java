@@ -79,7 +79,7 @@ public final class Samples {
                 recorded(StateName.FAILED, GENERATION, 9, new Failure(code, "broker 3 said so"), attempt, nextRetryMs));
     }
 
-    /** Failed permanently under a revision of the desired state. */
+    /** Returns the state of a partition that failed permanently under a revision of the desired state. */
     public static StateRecord failedUnder(String mirror, String topic, int revision, int step) {
         Memory memory = Memory.beginning(null).withFailedRevision(revision);
         Failure failure = new Failure(FailureCode.SOURCE_DIVERGED, "broker 3 said so");
@@ -93,7 +93,7 @@ public final class Samples {
                 new RecordValue.MirrorPartitionState(topic, recorded));
     }
 
-    /** Mirrors, and misses what the source removed. */
+    /** Returns the state of a mirroring partition that lacks records which the source deleted. */
     public static StateRecord missing(String mirror, String topic, int partition, long from, long to) {
         return record(
                 mirror,
@@ -109,7 +109,7 @@ public final class Samples {
                         -1));
     }
 
-    /** Mirrors, after cuts. */
+    /** Returns the state of a mirroring partition after truncations. */
     public static StateRecord cut(String mirror, String topic, int partition, long generation, Cuts cuts) {
         var memory = new Memory(
                 Touch.MIRRORED,
@@ -165,7 +165,7 @@ public final class Samples {
                 GENERATION + 60_000);
     }
 
-    /** Under id topic-partition/17-7-step. */
+    /** Returns a salvage with the id topic-partition/17-7-step. */
     public static StateRecord salvage(String mirror, String topic, int partition, int step, int node, long ageMs) {
         var id = topic + "-" + partition + "/17-" + EPOCH + "-" + step;
         return new StateRecord(

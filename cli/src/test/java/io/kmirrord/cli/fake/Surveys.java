@@ -56,7 +56,7 @@ public final class Surveys {
         return response(record, survey, PromotionOutlook.NONE);
     }
 
-    /** The same with a prediction for a promotion. */
+    /** Returns the same response, with a prediction for a promotion. */
     public static List<StateRecord> response(StateRecord record, SourceSurvey survey, PromotionOutlook promotion) {
         if (!(record.key() instanceof RecordKey.Request key && record.value() instanceof DaemonRequest.SurveyRequest)) {
             return List.of();

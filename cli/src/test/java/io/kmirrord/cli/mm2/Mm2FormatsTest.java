@@ -97,7 +97,7 @@ final class Mm2FormatsTest {
     }
 
     @Test
-    void theTableSaysWhatIsSwitchedOff() throws IOException {
+    void theTableReportsDisabledFeatures() throws IOException {
         Mm2Migration migration = migrate("""
                 clusters=a,b
                 a->b.enabled=true
@@ -133,7 +133,7 @@ final class Mm2FormatsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"connect.json", "strimzi-v1beta2.yaml", "strimzi-v1.yaml"})
-    void damagedFilesAreConvertedOrRejected(String name) throws IOException {
+    void corruptFilesAreConvertedOrRejected(String name) throws IOException {
         String text = Files.readString(FILES.resolve(name));
         int accepted = new HostileInput(name, 100, 256 << 20)
                 .feed(random -> TextMutations.of(text, random), damaged -> {

@@ -96,9 +96,9 @@ final class Mm2MigrationTest {
         assertThat(run.out() + run.err()).doesNotContain("0ub4dor");
     }
 
-    /** A pattern that RE2 does not know would be missed if it were left out, so it keeps the file from being applied. */
+    /** Omitting a pattern that RE2 does not support would go unnoticed, so the pattern prevents the file from being applied. */
     @Test
-    void whatCannotBeConvertedCannotBeApplied() throws Exception {
+    void anUnconvertiblePatternPreventsApplyingTheFile() throws Exception {
         var printed = cluster.run(
                         "migrate-mm2", FILES.resolve("west-east.properties").toString())
                 .out();
@@ -140,7 +140,7 @@ final class Mm2MigrationTest {
                 "[a-z&&[^x]]+           | (?=)[a-z&&[^x]]+| nested character classes",
                 "(?i)orders.*           | (?i)orders.*    | only to itself"
             })
-    void patternsOfJavaMeanTheSameOrAreNamed(String java, String text, String remark) {
+    void javaPatternsKeepTheirMeaningOrAreReported(String java, String text, String remark) {
         var pattern = JavaPattern.of(java);
         assertThat(pattern.text()).isEqualTo(text);
         assertThat(pattern.remark()).contains(remark);
@@ -148,7 +148,7 @@ final class Mm2MigrationTest {
     }
 
     @Test
-    void whatMirrorMakerDoesWithoutBeingToldIsWrittenDown() {
+    void mirrorMakersDefaultsAreMadeExplicit() {
         var mirror = mirror(Map.of("b->a.enabled", "false"));
         assertThat(mirror.topics()).containsExactly(".*");
         assertThat(mirror.exclude()).contains("mm2.*\\.internal", "heartbeats");
@@ -207,7 +207,7 @@ final class Mm2MigrationTest {
     }
 
     @Test
-    void theValueOfAFlowIsStrongerThanThatOfAll() {
+    void aFlowsOwnValueOverridesTheGlobalOne() {
         var migration = migrate(Map.of("topics", "x", "a->b.topics", "y"));
         assertThat(migration.mirrors().get(0).topics()).containsExactly("y");
         assertThat(migration.properties().get("topics"))
@@ -215,7 +215,7 @@ final class Mm2MigrationTest {
     }
 
     @Test
-    void damagedFilesAreConvertedOrRefusedWithAReason() throws Exception {
+    void corruptFilesAreConvertedOrRejectedWithAReason() throws Exception {
         var text = Files.readString(FILES.resolve("west-east.properties"));
         var accepted = new HostileInput("files of MirrorMaker 2", 100, 64 << 20)
                 .feed(random -> TextMutations.of(text, random), damaged -> {
@@ -255,7 +255,7 @@ final class Mm2MigrationTest {
     }
 
     @Test
-    void optionsOfAClusterAreNotAccepted() {
+    void clusterOptionsAreRejected() {
         var run = cluster.run("-o", "json", "migrate-mm2", "x");
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run.err()).contains("--output cannot be used before migrate-mm2");
@@ -273,7 +273,7 @@ final class Mm2MigrationTest {
                         + " | # fill in, from ${env:USER}:",
                 "PLAIN | ${file:/etc/x:jaas} | sasl.username=\\n# write to this file: password in sasl.jaas.config"
             })
-    void loginsBecomeSettingsAndFiles(String mechanism, String jaas, String expected) {
+    void credentialsBecomeSettingsAndFiles(String mechanism, String jaas, String expected) {
         var profile = migrate(Map.of(
                         "a.security.protocol", "SASL_SSL", "a.sasl.mechanism", mechanism, "a.sasl.jaas.config", jaas))
                 .profiles()

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 final class PatternsTest {
     @Test
-    void aPatternThatIsNoneHasItsNumber() {
+    void anInvalidPatternIsRejectedWithItsErrorCode() {
         assertThatThrownBy(() -> Patterns.parse(List.of("a(")))
                 .hasMessageContaining("KM1002")
                 .hasMessageContaining("'a('");

@@ -161,7 +161,7 @@ final class LostRecordsTest {
     }
 
     @Test
-    void everyDamagedByteIsFound() throws IOException {
+    void everyCorruptByteIsDetected() throws IOException {
         plain();
         RecordValue.Salvage salvage = saved();
         for (int at = 0; at < log.size(); at++) {

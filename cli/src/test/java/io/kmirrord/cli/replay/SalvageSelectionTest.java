@@ -71,7 +71,7 @@ final class SalvageSelectionTest {
     }
 
     @Test
-    void withoutAHistoryThePeersStopTellsAFailbackFromDrills() {
+    void withoutAHistoryThePeersStopDistinguishesAFailbackFromDrills() {
         List<SelectedSalvage> selected = selection(FAILOVER).ofLastFailback(SALVAGES);
 
         assertThat(selected).map(SelectedSalvage::id).containsExactly("tail", "whole");
@@ -80,7 +80,7 @@ final class SalvageSelectionTest {
     }
 
     @Test
-    void afterALaterStopOfThePeerOnlyTheHistoryDoes() {
+    void afterALaterStopOfThePeerOnlyTheHistoryIdentifiesAFailback() {
         assertThat(selection(LATER_DRILL).ofLastFailback(SALVAGES)).isEmpty();
         assertThat(selection(LATER_DRILL, 200L).ofLastFailback(SALVAGES))
                 .map(one -> one.range().orElseThrow().from())

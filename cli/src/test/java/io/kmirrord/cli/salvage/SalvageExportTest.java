@@ -109,7 +109,7 @@ final class SalvageExportTest {
     }
 
     @Test
-    void whatIsTooLargeForOneSegmentIsSplitBetweenBatches() throws IOException {
+    void aSalvageLargerThanOneSegmentIsSplitBetweenBatches() throws IOException {
         var files = export().to(out, 2 * BATCH + 1);
         assertThat(files)
                 .extracting(path -> path.getFileName().toString())
@@ -132,7 +132,7 @@ final class SalvageExportTest {
     }
 
     @Test
-    void onAnotherHostItSaysWhereTheSalvageLies() throws IOException {
+    void onAnotherHostTheErrorNamesTheSalvagesLocation() throws IOException {
         Files.delete(manifestFile());
         refused(
                 CliError.SALVAGE_ELSEWHERE,
@@ -144,7 +144,7 @@ final class SalvageExportTest {
     }
 
     @Test
-    void whatIsNotAsItWasSavedIsNotExported() throws IOException {
+    void aCorruptSalvageIsNotExported() throws IOException {
         content[250]++;
         Files.write(file, content);
         refused(CliError.SALVAGE_DAMAGED, () -> export().to(out, SalvageExport.SEGMENT_BYTES), "CRC32C");

@@ -210,7 +210,7 @@ final class AdminApiTest extends ApiFixture {
     }
 
     @Test
-    void failedLoginsAreThrottledForSeconds() {
+    void failedAuthenticationsAreThrottledForSeconds() {
         assertThat(IntStream.range(0, 6)
                         .map(attempt -> send("unknown", "GET mirrors").status()))
                 .containsExactly(401, 401, 401, 401, 401, 429);
@@ -341,7 +341,7 @@ final class AdminApiTest extends ApiFixture {
     }
 
     @Test
-    void aKnownCallerPassesGuessesAtItsPasswordButIsStillAuthenticated() {
+    void aKnownCallerIsNotThrottledByOthersGuessesButIsStillAuthenticated() {
         ApiRequest valid = poll("secret", "proxy");
         assertThat(api.handle(valid).status()).isEqualTo(404);
         assertThat(IntStream.range(0, 50)

@@ -42,7 +42,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** A server before a cluster in memory. The mirror west has the topics orders and salaries, and the mirror merger has the topic bids. */
+/**
+ * A server in front of an in-memory cluster. The mirror west has the topics orders and salaries, and the mirror merger has the topic bids.
+ */
 abstract class ApiFixture {
     static final Map<String, Set<String>> GRANTS = Map.of(
             "admin",

@@ -108,7 +108,7 @@ final class LimitsTest extends ApiFixture {
     }
 
     @Test
-    void whatTheDaemonsHaveNotRemovedCountsAtAnyAge() {
+    void recordsThatTheDaemonsHaveNotRemovedCountAtAnyAge() {
         stored(50);
         nowMs = FakeCluster.NOW_MS + Duration.ofDays(30).toMillis();
         assertThat(send("owner", CHANGE).text()).contains("KM2072", "cleanup.delay.ms");
@@ -209,7 +209,7 @@ final class LimitsTest extends ApiFixture {
     }
 
     @Test
-    void aStopCannotBeRewrittenWithoutEnd() {
+    void aStopCannotBeRewrittenIndefinitely() {
         stored(18);
         IntStream.rangeClosed(1, 21)
                 .forEach(revision -> cluster.state.seed(new StateRecord(

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class StoredReceiptTest {
     @ParameterizedTest
     @ValueSource(strings = {"f10ab265", "72530212"})
-    void theReceiptOfAReleasedServerIsFoundByItsKeyAndOpensWhole(String release) throws IOException {
+    void theReceiptOfAReleasedServerIsFoundByItsKeyAndReadCompletely(String release) throws IOException {
         List<String> lines =
                 Files.readAllLines(Path.of("../it/src/test/resources/releases", release, "export-of-a-cluster.jsonl"));
         ExportFormat format = new ExportFormat();

@@ -278,7 +278,7 @@ final class TeamReasonsTest extends ApiFixture {
     }
 
     @Test
-    void theEndOfADrillShowsWhatItTruncatesAndWhyItIsRejected() {
+    void theEndOfADrillShowsItsTruncationsAndWhyItIsRejected() {
         run("owner", "POST mirrors/west/failover {'yes':true,'drill':true,'timeout':'1ms'}", "drill");
         String preview = "POST mirrors/west/end-drill {'dryRun':true}";
 

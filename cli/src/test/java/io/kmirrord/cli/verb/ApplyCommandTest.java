@@ -71,7 +71,7 @@ final class ApplyCommandTest {
     }
 
     @Test
-    void theExampleOfTheGuideIsAppliedOnceAndThenChangesNothing() throws Exception {
+    void theManualsExampleIsAppliedOnceAndThenChangesNothing() throws Exception {
         var example = Files.readString(EXAMPLE).replace("source: west ", "source: west-source:9092 ");
         var planned = apply(example, "--dry-run");
         assertThat(planned.exitCode()).isEqualTo(ExitCode.DIFFERENCES);
@@ -89,7 +89,7 @@ final class ApplyCommandTest {
     }
 
     @Test
-    void whatIsExportedChangesNothing() {
+    void applyingAnExportChangesNothing() {
         cluster.state.seed(Samples.mirror(
                 "odd", "a{2}", "[b]-.*", "- x", "no", "1e3", "~", "x: y", "#z", "'q'", "\"r\"", "&a", "%", "@b"));
         var options = List.of("a.*", "*;x;READ;ALLOW;User:CN=app,OU=b c\\\\d", "010", "true", " padded", "x #y");
@@ -117,7 +117,7 @@ final class ApplyCommandTest {
     }
 
     @Test
-    void whatWasFailedOverStaysStopped() {
+    void failedOverTopicsStayStopped() {
         obey(cluster, StateName.STOPPED);
         var exported = cluster.run("export").out();
         assertThat(cluster.run("failover", "west", "--yes").exitCode()).isEqualTo(ExitCode.OK);
@@ -132,7 +132,7 @@ final class ApplyCommandTest {
     }
 
     @Test
-    void whatTheFileDoesNotSayStaysAsItIs() {
+    void valuesThatTheFileOmitsStayUnchanged() {
         apply(WEST + "    exclude: [tmp]\n    settings: {on.gap: fail, max.cut.records: 9}\n");
         var definition = cluster.state.view().mirror("west").orElseThrow();
         assertThat(definition.includes()).containsExactly("orders", "users");
@@ -146,7 +146,7 @@ final class ApplyCommandTest {
     }
 
     @Test
-    void allProblemsAreToldAtOnceAndNothingIsWritten() throws Exception {
+    void allProblemsAreReportedTogetherAndNothingIsWritten() throws Exception {
         var run = apply("""
                 mirrors:
                   west:
@@ -191,7 +191,7 @@ final class ApplyCommandTest {
     }
 
     @Test
-    void whatTheFileDoesNotNameIsDeletedOnlyIfItWasNeverStarted() throws Exception {
+    void aMirrorMissingFromTheFileIsDeletedOnlyIfItWasNeverStarted() throws Exception {
         cluster.state.seed(Samples.mirror("idle"));
         unchanged(apply("mirrors: {}\n"));
         var planned = apply("mirrors: {}\n", "--prune", "--dry-run");
@@ -233,7 +233,7 @@ final class ApplyCommandTest {
     }
 
     @Test
-    void withoutAStateTopicTheFirstApplyMakesIt() {
+    void withoutAStateTopicTheFirstApplyCreatesIt() {
         cluster.failOpening(() -> CliError.STATE_TOPIC_MISSING.with("x"));
         assertThat(apply(WEST, "--dry-run").exitCode()).isEqualTo(ExitCode.DIFFERENCES);
         unchanged(apply("mirrors: {}\n"));
@@ -256,7 +256,7 @@ final class ApplyCommandTest {
     }
 
     @Test
-    void damagedFilesAreReadOrRefusedWithAReason() throws IOException {
+    void corruptFilesAreReadOrRejectedWithAReason() throws IOException {
         var example = Files.readString(EXAMPLE);
         var accepted = new HostileInput("files of mirrors", 300, 64 << 20)
                 .feed(random -> TextMutations.of(example, random), text -> {

@@ -30,7 +30,7 @@ final class CheckCommandTest {
 
     private final FakeCluster cluster = west();
 
-    /** Every daemon answers, the one beside node 2 with these problems. */
+    /** Makes every daemon respond; the daemon of node 2 reports these problems. */
     private void answer(Map<String, String> problems) {
         cluster.state.react(record -> record.key() instanceof RecordKey.Request request
                         && record.value() instanceof DaemonRequest.CheckRequest check
@@ -51,7 +51,7 @@ final class CheckCommandTest {
     }
 
     @Test
-    void everyNodeHasALineAndNothingStays() throws Exception {
+    void everyNodeHasALineAndNoRecordRemains() throws Exception {
         answer(PROBLEMS);
         var run = cluster.run("check", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.PARTIAL);
@@ -83,7 +83,7 @@ final class CheckCommandTest {
     }
 
     @Test
-    void aMirrorIsCreatedOnlyWhereEveryDaemonCanUseItsSource() {
+    void aMirrorIsCreatedOnlyIfEveryDaemonCanUseItsSource() {
         answer(PROBLEMS);
         var failed = cluster.run("create", "east", "--source", "east", "--topics", "a", "--check");
         assertThat(failed.exitCode()).isEqualTo(ExitCode.REFUSED);
@@ -133,7 +133,7 @@ final class CheckCommandTest {
     }
 
     @Test
-    void whatCannotBeCreatedIsNotChecked() {
+    void aMirrorThatCannotBeCreatedIsNotChecked() {
         refused(cluster, cluster.run("create", "west", "--source", "x", "--check"), CliError.MIRROR_EXISTS, "west");
         refused(cluster, cluster.run("check", "east"), CliError.UNKNOWN_MIRROR, "east");
     }

@@ -272,7 +272,7 @@ final class ConsistentFailoverTest {
     }
 
     @Test
-    void pendingStartsAreWithdrawnAndARejectionSaysSo() {
+    void pendingStartsAreWithdrawnAndARejectionReportsIt() {
         RecordKey.Request start = new RecordKey.Request("west", "start");
         cluster.state.seed(new StateRecord(
                 start, new DaemonRequest.StartRequest(List.of(), List.of(), 1, false, false, 0, -2, Long.MAX_VALUE)));
@@ -282,7 +282,7 @@ final class ConsistentFailoverTest {
     }
 
     @Test
-    void whatCannotWorkIsRejectedBeforeAnyRequest() {
+    void anImpossibleFailoverIsRejectedBeforeAnyRequest() {
         FakeCluster plain = west();
         refused(
                 plain,
@@ -302,7 +302,7 @@ final class ConsistentFailoverTest {
     }
 
     @Test
-    void aCoordinatorThatHasJustStartedIsNotTakenForAnOldOne() {
+    void aCoordinatorThatHasJustStartedIsNotMistakenForAnOldOne() {
         heartbeat(3, 0, List.of());
         AtomicInteger reads = new AtomicInteger();
         cluster.state.beforeRead(view -> {
@@ -353,7 +353,7 @@ final class ConsistentFailoverTest {
     }
 
     @Test
-    void stoppedPartitionsWithoutAnOpenedRewindAreNoSuccess() {
+    void stoppedPartitionsWithoutAnOpenedRewindAreNotASuccess() {
         seed(stopped("orders", CLOSED.opened(), StateName.STOPPED));
         respond(FOUND, stopped("users", null, StateName.STOPPED));
         Run run = failover("--yes");

@@ -222,7 +222,7 @@ public final class ClusterPair implements AutoCloseable {
         return findings;
     }
 
-    /** Reads what the cluster that is, or becomes, active lacks of the other one's history. */
+    /** Reads the part of the other cluster's history that the current or future active cluster lacks. */
     public OlderRecords older(Direction direction) {
         return OlderRecords.of(
                 direction, starts(direction, direction.active()), starts(direction, direction.returned()));

@@ -88,7 +88,7 @@ public record ConsistentRun(
         }
         Stamp stamp = call.stamp();
         RecordKey.Request key = new RecordKey.Request(mirror(), stamp.operationId());
-        // The confirmation may have taken long: the coordinator's time starts now.
+        // The confirmation may have taken a long time, so the coordinator's timeout starts now.
         long expiresMs = requests().expiresMs();
         Plan request = destination.readToEnd(view -> plan.request(view, stamp, key, expiresMs, drill));
         Change change = new Change(call, options, VERB, mirror(), stamp);
@@ -189,7 +189,7 @@ public record ConsistentRun(
                 call.heartbeatsAtHand(destination).byNode().get(destination.coordinatorNode(mirror()));
         if (last != null
                 && last.requests().contains(plan.message(true, 0).getClass().getSimpleName())) {
-            // Whether that daemon runs makes no difference, and can take a heartbeat to find out.
+            // It does not matter whether that daemon is running, and finding out can take a heartbeat interval.
             return;
         }
         Duration grace = Duration.ofMillis(Math.min(timeout.toMillis(), Heartbeats.FRESH_MS));

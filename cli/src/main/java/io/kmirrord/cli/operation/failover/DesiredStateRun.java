@@ -56,7 +56,7 @@ public record DesiredStateRun(
         OffsetGapPlan gap) {
     static final String MOVE = "move the applications, and keep the source closed";
 
-    /** Makes the change. Only a stop needs consent; the other changes can be taken back */
+    /** Makes the change. Only a stop needs confirmation; the other changes can be undone. */
     public ChangeReport carryOut(Destination destination, Consent consent) {
         DesiredStatePlan plan = new DesiredStatePlan(verb, call.mirror(), patterns, gap);
         Stamp stamp = call.stamp();
@@ -67,7 +67,8 @@ public record DesiredStateRun(
             }
             confirm(destination, consent, view -> plan.decide(view, stamp));
         }
-        // The confirmation may have taken long, and the time of a stop says which records of the source are later.
+        // The confirmation may have taken a long time, and the stop time determines which source records count as
+        // later.
         Stamp agreed = stamp.at(call.clock().millis());
         Opening opening = verb.stops() ? Opening.before(check(destination)).with(gap) : null;
         UnaryOperator<ChangeReport> review = opening == null || verb == DesiredStateVerb.DRILL

@@ -50,7 +50,7 @@ public final class PromoteRun {
 
     private static final int LEFT_SHOWN = 10;
 
-    /** Of both comparisons, for the report. */
+    /** The notes of both comparisons, for the report. */
     private final Set<String> notes = new LinkedHashSet<>();
 
     private final Invocation call;
@@ -154,7 +154,7 @@ public final class PromoteRun {
         Destination destination = check.destination();
         Change carried = new Change(call, change, VERB, call.mirror(), stamp);
         Requests requests = new Requests(call, destination, call.mirror(), wait);
-        // The confirmation may have taken long: the coordinator's time starts now.
+        // The confirmation may have taken a long time, so the coordinator's timeout starts now.
         long expiresMs = requests.expiresMs();
         RecordKey.Request key = requests.send(
                 requestId,

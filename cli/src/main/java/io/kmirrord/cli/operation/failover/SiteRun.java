@@ -58,7 +58,7 @@ public final class SiteRun {
     private final Set<Integer> unreadable;
     private final List<String> peers;
 
-    /** Fixed, so that neither a new mirror nor a changed setting alters what the operator has confirmed. */
+    /** Fixed, so that neither a new mirror nor a changed setting alters the selection that the operator has confirmed. */
     private final List<Selected> mirrors;
 
     private final Set<String> noted = ConcurrentHashMap.newKeySet();

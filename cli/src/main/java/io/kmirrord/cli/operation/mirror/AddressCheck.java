@@ -21,18 +21,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Rejects a new source address that the daemons' heartbeats say they will not connect to. For one thread. */
+/** Rejects a new source address that the daemons, according to their heartbeats, will not connect to. For one thread. */
 public record AddressCheck(Invocation call) {
-    /** Daemons look for the state topic every 2 s, and write a heartbeat as soon as they have read it. */
+    /** Daemons check for the state topic every 2 s, and write a heartbeat as soon as they have read it. */
     private static final Duration FIRST_HEARTBEAT = Duration.ofSeconds(10);
 
     private record NewAddress(String mirror, String servers, String entry) {}
 
     /**
-     * Checks the addresses that the decisions would set; an unchanged address is not checked. Prints a warning if no daemon
-     * reports what it allows.
+     * Checks the addresses that the decisions would set; an unchanged address is not checked. Prints a warning if no daemon reports its
+     * allowed addresses.
      *
-     * @throws io.kmirrord.cli.io.CliException ADDRESS_REJECTED, or what a decision throws
+     * @throws io.kmirrord.cli.io.CliException ADDRESS_REJECTED, or the error of a decision
      */
     public void run(Destination destination, Collection<Function<StateView, Plan>> decisions) {
         List<NewAddress> addresses = destination.readToEnd(view -> decisions.stream()

@@ -39,7 +39,7 @@ public record MirrorChanges(Invocation call, ChangeMode change) {
         var carried = new Change(call, change, "create", call.mirror(), stamp);
         try (var destination = call.open(!change.dryRun())) {
             if (check) {
-                // Before the daemons are troubled.
+                // Validate before any request is sent to the daemons.
                 destination.readToEnd(view -> create.decideWithinLimits(view, stamp));
                 var report = new SourceCheckRequest(call, change.timeout())
                         .run(destination, create.check(), stamp.operationId(), true);

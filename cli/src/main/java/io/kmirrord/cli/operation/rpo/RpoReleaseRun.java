@@ -42,7 +42,7 @@ import java.util.stream.Collectors;
 public final class RpoReleaseRun extends RpoRun {
     private static final String VERB = "rpo release";
 
-    /** For the first response of a destination that may be lost, while the source stays closed. */
+    /** Timeout for the first response of a destination that may be lost, while the source stays closed. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final boolean force;

@@ -27,7 +27,7 @@ import java.util.function.UnaryOperator;
 /** The steps that setting and releasing a limit share. For one thread and one use; blocks. */
 public abstract class RpoRun {
 
-    /** What a failure at the current step leaves behind. */
+    /** The state that a failure at the current step leaves behind. */
     private String effect = "nothing was changed";
 
     private boolean changed;
@@ -51,7 +51,7 @@ public abstract class RpoRun {
     /**
      * Makes the change.
      *
-     * @throws CliException RPO_FAILED, with what the failure leaves behind
+     * @throws CliException RPO_FAILED, with the state that the failure leaves behind
      */
     public final ChangeReport carryOut(TopicPatterns patterns, Duration stepTimeout) {
         try {
@@ -126,7 +126,7 @@ public abstract class RpoRun {
         return new ChangeReport(name, call.mirror(), ChangeReport.Phase.ENDED, steps, List.of(), notes, details);
     }
 
-    /** Notes that the command has changed something, and what a failure from now on leaves behind. */
+    /** Records that the command has changed something, and the state that a later failure leaves behind. */
     final void leaves(String state) {
         effect = state;
         changed = true;

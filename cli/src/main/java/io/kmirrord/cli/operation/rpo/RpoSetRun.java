@@ -48,7 +48,7 @@ public final class RpoSetRun extends RpoRun {
     private static final String VERB = "rpo set";
     private static final String UNPROVEN = "the limit is not proven, but the source may enforce it";
 
-    /** A raise does not need the link, so it does not wait long for it. */
+    /** Raising a limit does not need the link, so the wait for it is short. */
     private static final Duration PROBE_BEFORE_RAISE = Duration.ofSeconds(5);
 
     private final Optional<RpoPolicy.Rule> given;
@@ -178,7 +178,7 @@ public final class RpoSetRun extends RpoRun {
                 new Limit.Terms(true, rule.releaseAfterMs(), false));
         if (isRaise(parties, rule, names, present)) {
             List<String> principals = principalsIfLinked(here);
-            // The very next attempt, so that a concurrent release wins whatever the clocks.
+            // The very next attempt, so that a concurrent release wins regardless of the clocks.
             Limit raised = limit.apply(present.highestAttempt() + 1)
                     .withPrincipals(principals)
                     .at(Limit.Step.ENFORCED);
@@ -241,7 +241,7 @@ public final class RpoSetRun extends RpoRun {
         }
     }
 
-    /** What has held under a limit holds under a higher one, so its proof is kept. Returns whether all topics have one. */
+    /** A bound that held under a limit also holds under a higher one, so its proof is kept. Returns whether all topics have a proof. */
     private boolean raise(Parties parties, List<String> names, Limit limit) {
         Destination here = parties.destination().cluster();
         Map<String, RpoLimit> records = records(parties, names, limit);

@@ -63,7 +63,7 @@ public record EndDrillRun(
             UnrestoredOffsets left =
                     destination.readToEnd(view -> UnrestoredOffsets.of(view, call.mirror(), plan.topics()));
             unrestored.addAll(left.topics());
-            // The admin API's callers may not see other teams' groups, so these are no part of the report.
+            // The admin API's callers may not see other teams' groups, so these are not part of the report.
             if (report.allDone()) {
                 left.notes().forEach(call::note);
             }

@@ -33,10 +33,10 @@ import java.util.stream.Collectors;
 
 /** Has a mirror's coordinator start topics, or preview their start. For one thread; blocks. */
 public record StartRun(Change carried, Destination destination) {
-    /** A request may wait that long for a daemon, even if the command does not. */
+    /** A request may wait this long for a daemon, even if the command does not. */
     private static final long REQUEST_LIVES_MS = 600_000;
 
-    /** Returns until when a daemon may act on a request that is written now, wall clock. */
+    /** Returns the wall-clock time until which a daemon may act on a request that is written now. */
     public long expiresMs() {
         ChangeMode options = carried.options();
         long livesMs = options.waits() ? options.timeout().toMillis() : REQUEST_LIVES_MS;
@@ -52,7 +52,7 @@ public record StartRun(Change carried, Destination destination) {
         return start(start, standing, () -> {});
     }
 
-    /** The same for a command that restarts topics, and must leave the mirror's patterns as they were. */
+    /** Starts the topics for a command that restarts them, and must leave the mirror's patterns unchanged. */
     public ChangeReport start(StartRequestPlan start, List<Goal> standing, RestorePlan restore) {
         return start(start, standing, () -> restore(restore));
     }
@@ -63,7 +63,7 @@ public record StartRun(Change carried, Destination destination) {
         carried.write(destination, destination.readToEnd(view -> restore.decide(view, stamp)));
     }
 
-    /** The same, with a step that runs once the coordinator has granted the start. */
+    /** Starts the topics, with a step that runs once the coordinator has granted the start. */
     public ChangeReport start(StartRequestPlan start, List<Goal> standing, Runnable granted) {
         StartRequestPlan.Decision decision = decide(start);
         carried.write(destination, decision.plan());
@@ -103,7 +103,7 @@ public record StartRun(Change carried, Destination destination) {
                 .folding(List.of(StartKey.GENERATION.stored()), "");
     }
 
-    /** Returns what the start would do. Only the daemons know what the source has, and what would be truncated. */
+    /** Previews the start. Only the daemons know the source's content and which records would be truncated. */
     public PreviewedStart preview(StartRequestPlan start) {
         Plan plan = decide(start).plan();
         List<String> notes = new ArrayList<>();
@@ -142,7 +142,7 @@ public record StartRun(Change carried, Destination destination) {
     }
 
     private RecordValue.Outcome answer(Waiter waiter, RecordKey.Request request, long expiresMs) {
-        // A reversal starts another mirror than the one that its command names.
+        // A reversal starts a different mirror from the one that its command names.
         String name = carried.name().equals(EndDrillRun.VERB) ? carried.name() : "start";
         RecordValue.Outcome outcome =
                 requests().require(name, waiter, request, expiresMs, message -> List.of(carried.notDone(message)));

@@ -81,7 +81,7 @@ public record HoldRequests(Invocation call, PairedCluster source) {
     /**
      * Creates the state topic, without which daemons cannot report, and gives them time to open it.
      *
-     * @throws CliException an error of permissions as it is, else SOURCE_WITHOUT_BRIDGE
+     * @throws CliException a permission error unchanged, otherwise SOURCE_WITHOUT_BRIDGE
      */
     public void createState(Duration timeout) {
         Duration limit = timeout.compareTo(FIRST_HEARTBEAT) < 0 ? timeout : FIRST_HEARTBEAT;
@@ -127,7 +127,7 @@ public record HoldRequests(Invocation call, PairedCluster source) {
     /**
      * Writes a hold, and returns the responses.
      *
-     * @param interrupted said if the operator interrupts the wait
+     * @param interrupted printed if the operator interrupts the wait
      * @throws FailedException if a daemon of the quorum rejects the request or does not respond
      */
     public Collection<RecordValue.Outcome> put(Write write, Quorum quorum, Duration timeout, String interrupted) {

@@ -124,8 +124,7 @@ public record SwitchoverAbort(Invocation call, ClusterPair pair, ChangeMode chan
     }
 
     private void release(HoldRequests requests, Map<UUID, Hold> held, boolean force) {
-        // The same attempt, so that its command finds out that it was aborted, and a later command is not aborted
-        // unseen.
+        // Uses the same attempt, so that its command detects the abort, and a later command is not aborted silently.
         long attempt = held.values().stream().mapToLong(Hold::attempt).max().orElseThrow();
         Hold released = new Hold(attempt, Hold.Step.RELEASED, 0, call.mirror(), "");
         try {

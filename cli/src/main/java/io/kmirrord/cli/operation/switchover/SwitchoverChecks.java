@@ -39,7 +39,7 @@ record SwitchoverChecks(Invocation call, PairedCluster destination, boolean conf
     /**
      * Compares; the parameters are those of {@link DaemonRequest.SwitchoverCheck}.
      *
-     * @param interrupted said if the operator interrupts the wait
+     * @param interrupted printed if the operator interrupts the wait
      */
     Result run(List<String> topics, boolean fenced, long stoppedMs, Duration timeout, String interrupted) {
         return destination

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 record SwitchoverHistory(Invocation call, PairedCluster source, Stamp stamp, Map<String, String> details) {
 
     /**
-     * Writes the operation, with a result that stands if the command dies.
+     * Writes the operation, with a result that remains if the command dies.
      *
      * @param clients the listeners and principals to move
      */

@@ -59,7 +59,7 @@ public final class KafkaPermissions implements Permissions {
 
     private KafkaPermissions(Map<String, Object> client) {
         Map<String, Object> properties = new HashMap<>(client);
-        // A switchover recognizes it by this, and does not move it with the applications.
+        // A switchover recognizes the client by this id, and does not move it with the applications.
         properties.put(AdminClientConfig.CLIENT_ID_CONFIG, "kmirrord-mirrorctl");
         properties.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MS);
         properties.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, BROKER_TIMEOUT_MS);

@@ -32,10 +32,10 @@ public final class LoginThrottle {
     }
 
     /**
-     * Runs a login; blocks.
+     * Runs an authentication attempt; blocks.
      *
      * @param cluster its name, because credentials can be valid on only one of two clusters
-     * @throws CliException API_THROTTLED, or what the login throws
+     * @throws CliException API_THROTTLED, or the error of the attempt
      */
     public Permissions attempt(String cluster, String address, Credentials credentials, Supplier<Permissions> login) {
         String origin = String.join("\n", cluster, address, credentials.user());

@@ -69,7 +69,7 @@ final class CredentialsTest {
     }
 
     @Test
-    void aSharedCertificateComesWithoutTheServersLogin() {
+    void aSharedCertificateIsUsedWithoutTheServersCredentials() {
         Map<String, Object> server = Map.of(
                 "security.protocol",
                 "SASL_SSL",
