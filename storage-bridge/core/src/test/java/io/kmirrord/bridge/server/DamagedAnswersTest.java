@@ -33,11 +33,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Valid answers of every operation, damaged, into the daemon's client: each request ends, and the client connects again. */
+/** Feeds corrupted responses of every operation to the daemon's client: each request completes, and the client reconnects. */
 @Timeout(120)
 class DamagedAnswersTest {
     private static final int ROUNDS = HostileInput.rounds(600);
-    /** Most answers end the connection, and a client needs up to 0.1 s for the next. */
+    /** Most responses close the connection, and a client needs up to 0.1 s to reconnect. */
     private static final int CLIENTS = 20;
 
     @TempDir
@@ -46,7 +46,7 @@ class DamagedAnswersTest {
     private record Count(int accepted, int refused) {}
 
     @Test
-    void everyRequestEndsWhateverTheBridgeAnswers() throws Exception {
+    void everyRequestCompletesWhateverTheBridgeResponds() throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
         List<Future<Count>> counts = new ArrayList<>();
         for (int i = 0; i < CLIENTS; i++) {
@@ -98,13 +98,13 @@ class DamagedAnswersTest {
             return true;
         } catch (ExecutionException e) {
             assertThat(e.getCause()).isInstanceOfAny(IOException.class, BridgeException.class);
-            // So it says where its thread met what it did not foresee.
+            // The client uses this message when its thread hits an unexpected exception.
             assertThat(e.getCause()).hasMessageNotContaining("the client failed");
             return false;
         }
     }
 
-    /** Greets, answers requests with damaged answers, and closes where it damaged the header too. */
+    /** Completes the handshake, sends corrupted responses, and closes the connection if it also corrupted the header. */
     private record HostileBridge(ServerSocketChannel listening, List<byte[]> answers, Random random)
             implements Runnable {
         @Override
@@ -113,7 +113,7 @@ class DamagedAnswersTest {
                 try (SocketChannel peer = listening.accept()) {
                     serve(peer);
                 } catch (IOException | BridgeException e) {
-                    // The client closed: the next connection.
+                    // The client disconnected, so accept the next connection.
                 }
             }
         }

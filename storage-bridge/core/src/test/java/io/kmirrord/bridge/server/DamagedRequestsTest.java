@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Valid requests of every operation, damaged, into the server: an answer or a closed connection, and others are served. */
+/** Feeds corrupted requests of every operation to the server: it responds or closes the connection, and still serves other clients. */
 @Timeout(120)
 class DamagedRequestsTest {
     private static final int ROUNDS = HostileInput.rounds(4000);
-    /** Of the thread that reads and decodes, on average; an input has some 100 bytes. */
+    /** Average allocation of the thread that reads and decodes; an input has about 100 bytes. */
     private static final long MAX_ALLOCATED_BYTES = 16 << 10;
 
     private final Random random = new Random(HostileInput.SEED);
@@ -32,7 +32,7 @@ class DamagedRequestsTest {
     private int refused;
 
     @Test
-    void everyDamagedRequestIsAnsweredOrEndsItsConnectionAlone() throws Exception {
+    void everyCorruptRequestGetsAResponseOrClosesOnlyItsConnection() throws Exception {
         List<byte[]> requests = GoldenFrames.requests();
         assertThat(requests).hasSizeGreaterThanOrEqualTo(Request.class.getPermittedSubclasses().length);
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
@@ -70,7 +70,7 @@ class DamagedRequestsTest {
         assertThat(refused).isGreaterThan(accepted / 10);
     }
 
-    /** The header is right, so the server knows where the next request begins: the connection must stay. */
+    /** The header is valid, so the server knows where the next request starts: the connection must stay open. */
     private void answered(RawPeer peer, byte[] frame) throws Exception {
         peer.bytes(ByteBuffer.wrap(frame));
         Response answer = peer.answer();

@@ -16,9 +16,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** Operations that note what they are asked, in the order in which they ran, and answer by a script. Thread-safe. */
+/** Operations that record their requests in execution order and respond according to a script. Thread-safe. */
 final class FakeOperations implements BridgeOperations {
-    /** Answers a request, or throws what the test wants thrown. */
+    /** Responds to a request, or throws the exception that the test specifies. */
     interface Script {
         Response answer(Request request) throws Exception;
     }
@@ -54,7 +54,7 @@ final class FakeOperations implements BridgeOperations {
         return response;
     }
 
-    /** Refuses the next so many watches. */
+    /** Rejects the given number of subsequent watches. */
     void refuseWatches(int count) {
         watchesToRefuse.set(count);
     }

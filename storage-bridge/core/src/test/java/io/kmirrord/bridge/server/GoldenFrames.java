@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 
-/** A valid frame of every request and answer: those that fix the layout of wire version 1. */
+/** A valid frame of every request and response. These frames define the layout of wire version 1. */
 final class GoldenFrames {
     private static final Path FILE = Path.of("..", "client", "src", "test", "resources", "golden", "wire-v1.txt");
     private static final int FLAGS_AT = 5;
@@ -38,7 +38,7 @@ final class GoldenFrames {
                 .array();
     }
 
-    /** Returns a frame with another body and id, whose header fits them. */
+    /** Returns a frame with another body and id, and a matching header. */
     static byte[] with(byte[] frame, long id, byte[] body) {
         return ByteBuffer.allocate(FrameHeader.BYTES + body.length)
                 .putInt(FrameHeader.BYTES - Integer.BYTES + body.length)

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Hostile input: a typed error or a closed connection, no effect, and nothing on other connections. */
+/** Hostile input causes a typed error or a closed connection, runs no operation, and does not affect other connections. */
 @Timeout(120)
 class HostileInputTest {
     private static final Map<String, String> SETTINGS =
@@ -40,7 +40,7 @@ class HostileInputTest {
         bystander = fixture.client();
     }
 
-    /** After each test: the bystander was never disturbed, and nothing but its own request ever ran. */
+    /** Verifies after each test that the bystander was not disturbed, and that only its own request ran. */
     @AfterEach
     void nothingHappenedToOthers() throws Exception {
         Response.Appended answer = bystander
@@ -85,7 +85,7 @@ class HostileInputTest {
     }
 
     @Test
-    void wrongVersionInHelloIsToldAndClosed() throws Exception {
+    void wrongVersionInHelloIsReportedAndClosesTheConnection() throws Exception {
         RawPeer peer = fixture.raw();
         peer.send(1, new Request.Hello(2, 9, "future"));
         assertThat(peer.answer()).isInstanceOfSatisfying(Response.Refused.class, refused -> {
@@ -96,7 +96,7 @@ class HostileInputTest {
     }
 
     @Test
-    void wrongVersionInAFrameIsToldAndClosed() throws Exception {
+    void wrongVersionInAFrameIsReportedAndClosesTheConnection() throws Exception {
         RawPeer peer = fixture.raw().hello();
         peer.bytes(header(12, 9, 0, 2, 5));
         assertRefused(peer.answer(), ErrorCode.UNSUPPORTED_VERSION);
@@ -104,7 +104,7 @@ class HostileInputTest {
     }
 
     @Test
-    void anythingBeforeHelloIsToldAndClosed() throws Exception {
+    void aRequestBeforeHelloIsReportedAndClosesTheConnection() throws Exception {
         RawPeer peer = fixture.raw();
         peer.send(3, append(0, 0, ByteBuffer.allocate(10)));
         assertRefused(peer.answer(), ErrorCode.INVALID_REQUEST);
@@ -113,7 +113,7 @@ class HostileInputTest {
 
     @ParameterizedTest
     @ValueSource(ints = {-1, 0, 11, Integer.MIN_VALUE})
-    void negativeAndShortLengthsAreToldAndClosed(int length) throws Exception {
+    void negativeAndShortLengthsAreReportedAndCloseTheConnection(int length) throws Exception {
         RawPeer peer = fixture.raw().hello();
         peer.bytes(header(length, 1, 0, 5, 7));
         assertRefused(peer.answer(), ErrorCode.MALFORMED);
@@ -122,7 +122,7 @@ class HostileInputTest {
 
     @ParameterizedTest
     @ValueSource(ints = {(1 << 20) - 3, Integer.MAX_VALUE})
-    void oversizedFramesAreToldAndClosedWithoutMemory(int length) throws Exception {
+    void oversizedFramesAreReportedAndCloseTheConnectionWithoutAllocating(int length) throws Exception {
         RawPeer peer = fixture.raw().hello();
         peer.bytes(header(length, 1, 0, 5, 7));
         assertRefused(peer.answer(), ErrorCode.FRAME_TOO_LARGE);
@@ -131,7 +131,7 @@ class HostileInputTest {
     }
 
     @Test
-    void unknownOperationsMalformedBodiesAndAnswersAreRefusedAndTheConnectionStays() throws Exception {
+    void unknownOperationsMalformedBodiesAndResponsesAreRejectedWithoutDisconnecting() throws Exception {
         RawPeer peer = fixture.raw().hello();
         peer.bytes(header(12, 1, 0, 63, 5));
         assertRefused(peer.answer(), ErrorCode.INVALID_REQUEST);
@@ -148,7 +148,7 @@ class HostileInputTest {
     }
 
     @Test
-    void correlationIdsBelowOneAreToldAndClosed() throws Exception {
+    void correlationIdsBelowOneAreReportedAndCloseTheConnection() throws Exception {
         RawPeer peer = fixture.raw().hello();
         peer.send(0, begin(0));
         assertRefused(peer.answer(), ErrorCode.MALFORMED);
@@ -156,7 +156,7 @@ class HostileInputTest {
     }
 
     @Test
-    void halfFramesAndSilentConnectionsAreClosedAfterTheDeadline() throws Exception {
+    void partialFramesAndSilentConnectionsAreClosedAfterTheDeadline() throws Exception {
         RawPeer silent = fixture.raw();
         RawPeer halfHeader = fixture.raw().hello();
         halfHeader.bytes(ByteBuffer.wrap(new byte[] {0, 0, 1}));
@@ -187,7 +187,7 @@ class HostileInputTest {
     }
 
     @Test
-    void aThousandConnectionsAreLetInUpToTheLimitAndTheRestToldWhy() throws Exception {
+    void connectionsAreAcceptedUpToTheLimitAndTheRestRejectedWithAReason() throws Exception {
         List<RawPeer> peers = new ArrayList<>();
         int refused = 0;
         for (int i = 0; i < 1000; i++) {

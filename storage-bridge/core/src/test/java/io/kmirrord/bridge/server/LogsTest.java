@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 class LogsTest {
 
     @Test
-    void oneLinePerKindAndMinuteWithTheNumberLeftOut() {
+    void logsOneLinePerKindAndMinuteWithTheSuppressedCount() {
         AtomicLong now = new AtomicLong(5);
         LogLimiter limiter = new LogLimiter(LoggerFactory.getLogger(LogsTest.class), now::get);
         assertThat(limiter.admit("peer", "first\nforged")).isEqualTo("first?forged");
@@ -44,7 +44,7 @@ class LogsTest {
     }
 
     @Test
-    void kindsAreBoundedAndOldOnesForgotten() {
+    void kindsAreBoundedAndOldOnesEvicted() {
         AtomicLong now = new AtomicLong();
         LogLimiter limiter = new LogLimiter(LoggerFactory.getLogger(LogsTest.class), now::get);
         int admitted = 0;
@@ -57,7 +57,7 @@ class LogsTest {
     }
 
     @Test
-    void whatAClientSendsCanNotForgeAnAuditLine() {
+    void clientInputCannotForgeAnAuditLine() {
         MirrorRef ref = new MirrorRef("m\nop=FAKE", 3);
         Request request = new Request.AbortOpen(ref, ServerFixture.partition(1), 4);
         String line = AuditLog.line("kafka", "evil\" outcome=\"OK\r\n", "orders", request, "x".repeat(9000), 12);
@@ -97,7 +97,7 @@ class LogsTest {
         assertThat(log.isDue(daemon, new Request.Read(ServerFixture.partition(1), 5, 100), minute - 1))
                 .isTrue();
         assertThat(log.isDue(daemon, next, minute)).isTrue();
-        // Reads of very many partitions cost lines, not memory, and none stays without.
+        // Reads of very many partitions cost log lines, not memory, and every read is logged.
         for (int i = 0; i < 20_000; i++) {
             assertThat(log.isDue(daemon, new Request.Read(ServerFixture.partition(100 + i), 0, 1), minute))
                     .isTrue();
@@ -117,7 +117,7 @@ class LogsTest {
     }
 
     @Test
-    void everyAuditedRequestTellsItsTopic() {
+    void everyAuditedRequestReportsItsTopic() {
         TopicIdPartition partition = ServerFixture.partition(0);
         Fence fence = new Fence("m", 1, Phase.PREPARING, -1, new TreeMap<>());
         for (Request request : List.of(
@@ -132,7 +132,7 @@ class LogsTest {
     }
 
     @Test
-    void whatReadsOrChangesNoRecordsIsNotAuditedAndEveryOtherOperationIs() {
+    void everyOperationIsAuditedUnlessItIsListedAsQuiet() {
         Set<Class<?>> quiet = Set.of(
                 Request.Hello.class,
                 Request.Watch.class,

@@ -44,7 +44,7 @@ class MemoryBudgetTest {
             }
             lent.forEach(BodyBuffer::release);
             assertThat(budget.inUseBytes()).isZero();
-            // Nothing is left in pieces: the largest frame fits again, in both whole slabs.
+            // No fragmentation remains: the largest frame fits again in each of the two slabs.
             assertThat(budget.take(1_000_000)).isNotNull();
             assertThat(budget.take(1_000_000)).isNotNull();
             assertThat(budget.take(1_000_000)).isNull();
@@ -73,7 +73,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void smallBodiesAreOnTheHeapAndNeverRefused() {
+    void smallBodiesAreOnTheHeapAndNeverRejected() {
         MemoryBudget budget = budget(1 << 20, 1 << 20);
         assertThat(budget.take(1 << 20)).isNotNull();
         BodyBuffer small = Objects.requireNonNull(budget.take(PAGE));
@@ -87,7 +87,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void directMemoryThatTheJvmRefusesIsToldAndWaitedFor() {
+    void aFailedDirectMemoryAllocationIsReportedAsExhaustion() {
         // Larger than -XX:MaxDirectMemorySize, which is -Xmx by default.
         int tooMuch = (int)
                 Math.min(Integer.MAX_VALUE - 2L * PAGE, Runtime.getRuntime().maxMemory() + (1 << 20));

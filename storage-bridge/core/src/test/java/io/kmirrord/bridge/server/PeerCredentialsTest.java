@@ -34,7 +34,7 @@ class PeerCredentialsTest {
     private static final String NOBODY = "65534";
 
     @Test
-    void aPeerOfAnotherUserIsClosedWithoutAWord() throws Exception {
+    void aPeerOfAnotherUserIsDisconnectedWithoutAResponse() throws Exception {
         assumeTrue(isRoot(), "only root can start a process of another user");
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             openToAll(fixture);
@@ -45,9 +45,9 @@ class PeerCredentialsTest {
         }
     }
 
-    /** Without a limit the broker spends most of a core on 20,000 of them a second. */
+    /** Without a limit, the broker spends most of a core on 20,000 connections per second. */
     @Test
-    void aPeerOfAnotherUserThatConnectsInALoopIsRefusedAtABoundedRate() throws Exception {
+    void aPeerOfAnotherUserThatConnectsInALoopIsRejectedAtABoundedRate() throws Exception {
         assumeTrue(isRoot(), "only root can start a process of another user");
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             openToAll(fixture);
@@ -67,7 +67,7 @@ class PeerCredentialsTest {
     }
 
     @Test
-    void aPeerAllowedByUidIsLetInAndOthersAreNot() throws Exception {
+    void aPeerAllowedByUidIsAcceptedAndOthersAreNot() throws Exception {
         assumeTrue(isRoot(), "only root can start a process of another user");
         try (ServerFixture fixture = new ServerFixture(Map.of("allowed.users", NOBODY))) {
             openToAll(fixture);
@@ -117,7 +117,7 @@ class PeerCredentialsTest {
         }
     }
 
-    /** The class path of the build may lie where the other user can't read. */
+    /** The build's class path may be unreadable for the other user. */
     private static void copyClasses(Path target) throws Exception {
         for (Class<?> location : List.of(Child.class, Request.class)) {
             Path root = Path.of(
@@ -154,7 +154,7 @@ class PeerCredentialsTest {
         }
     }
 
-    /** Connects as often as it is told to, says HELLO the last time, and prints what came of it. */
+    /** Connects the given number of times, sends HELLO on the last connection, and prints the outcome. */
     static final class Child {
         private Child() {}
 

@@ -47,16 +47,16 @@ final class RawPeer implements AutoCloseable {
         }
     }
 
-    /** Writes as much as the server takes before it closes. */
+    /** Writes as many bytes as the server accepts before it closes the connection. */
     void tryBytes(ByteBuffer bytes) {
         try {
             bytes(bytes);
         } catch (IOException e) {
-            return; // closed by the server: the test looks at that
+            return; // The server closed the connection, which the test checks.
         }
     }
 
-    /** Returns the next answer, or null if the server closed the connection. */
+    /** Returns the next response, or null if the server closed the connection. */
     @Nullable
     Response answer() throws Exception {
         ByteBuffer header = read(FrameHeader.BYTES);
@@ -77,7 +77,7 @@ final class RawPeer implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            return null; // reset: closed with our bytes unread
+            return null; // Connection reset: the server closed it without reading our bytes.
         }
         return buffer.flip();
     }

@@ -47,7 +47,7 @@ class ServerConfigTest {
     }
 
     @Test
-    void allProblemsAreReportedAtOnceWithTheAcceptedValues() {
+    void allProblemsAreReportedTogetherWithTheAcceptedValues() {
         Map<String, String> bad = Map.of(
                 "socket.path", "relative.sock",
                 "buffer.memory.bytes", "many",
@@ -63,14 +63,14 @@ class ServerConfigTest {
     }
 
     @Test
-    void aFrameLargerThanTheMemoryIsRefused() {
+    void aFrameLimitAboveTheMemoryBudgetIsRejected() {
         assertThatThrownBy(() ->
                         ServerConfig.parse(Map.of("buffer.memory.bytes", "1000000", "max.frame.bytes", "1000000")))
                 .hasMessageContaining("max.frame.bytes 1000000 is above buffer.memory.bytes 1000000");
     }
 
     @Test
-    void keysOfOthersAreLeftAlone() {
+    void keysOfOtherComponentsAreIgnored() {
         assertThat(ServerConfig.parse(Map.of("topics.allowed", "a.*"), Set.of("topics.allowed")))
                 .isEqualTo(ServerConfig.parse(Map.of()));
     }

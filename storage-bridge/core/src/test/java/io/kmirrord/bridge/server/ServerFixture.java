@@ -26,7 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** A server with fake operations on a socket in a directory of its own, and clients of it. */
+/** A server with fake operations on a socket in its own directory, and its clients. */
 final class ServerFixture implements AutoCloseable {
     private static final MirrorRef REF = new MirrorRef("mirror", 1);
     private static final UUID TOPIC = new UUID(1, 2);
@@ -63,8 +63,8 @@ final class ServerFixture implements AutoCloseable {
     }
 
     /**
-     * The file alone is not enough: it is bound, and refuses, before it listens. Asks the system, since the server counts
-     * who connects.
+     * The socket file alone is not enough: between bind and listen, connections are refused. Queries the operating system, because the
+     * server counts connections.
      */
     void awaitListener() {
         String listening = " 00010000 ";
@@ -125,7 +125,7 @@ final class ServerFixture implements AutoCloseable {
         return new Request.Await(partition(partition), 5, 9, timeoutMs);
     }
 
-    /** Waits for a condition; fails with its name when the patience is at its end. */
+    /** Waits for a condition, and fails with its name on timeout. */
     static void await(String what, BooleanSupplier condition) {
         long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {

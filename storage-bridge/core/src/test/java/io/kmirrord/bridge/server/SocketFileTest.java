@@ -25,19 +25,19 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the folder of the socket, and the files that may never be removed there. */
+/** Tests the socket's directory, and the files in it that must never be removed. */
 @Timeout(60)
 class SocketFileTest {
     /** Re-created within 5 s (hazards.md#socket-access). */
     private static final long RECREATE_NS = TimeUnit.SECONDS.toNanos(5);
 
     @Test
-    void aVanishedSocketIsMadeAgainWithinFiveSecondsAndConnectionsStay() throws Exception {
+    void aDeletedSocketIsRecreatedWithinFiveSecondsAndConnectionsStayOpen() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             RawPeer before = fixture.raw().hello();
             Files.delete(fixture.socket);
             long goneNs = System.nanoTime();
-            // The file alone is not enough: it is bound, and refuses, before it listens.
+            // The socket file alone is not enough: between bind and listen, connections are refused.
             await("a listener", () -> answers(fixture.socket));
             assertThat(System.nanoTime() - goneNs).isLessThan(RECREATE_NS);
             fixture.raw().hello();
@@ -47,12 +47,12 @@ class SocketFileTest {
     }
 
     @Test
-    void aVanishedDirectoryIsMadeAgainWithItsModeAndGroup() throws Exception {
+    void aDeletedDirectoryIsRecreatedWithItsModeAndGroup() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             Path run = fixture.socket.getParent();
             Files.setAttribute(run, "unix:mode", 02710);
             Files.delete(fixture.socket);
-            // The file alone is not enough: it is bound, and refuses, before it listens.
+            // The socket file alone is not enough: between bind and listen, connections are refused.
             await("a listener", () -> answers(fixture.socket));
             deleteAll(Objects.requireNonNull(run));
             long goneNs = System.nanoTime();
@@ -73,12 +73,12 @@ class SocketFileTest {
     }
 
     @Test
-    void aSocketThatAnswersIsNeverUnlinkedAndTakenOverOnlyOnceItIsDead() throws Exception {
+    void aLiveSocketIsNeverUnlinkedAndIsTakenOverOnlyOnceItIsDead() throws Exception {
         try (Chunk place = new Chunk()) {
             ServerSocketChannel other = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
             other.bind(UnixDomainSocketAddress.of(place.socket), 1);
             Object key = Files.getAttribute(place.socket, "unix:ino");
-            // Full backlog: no answer to be had, and still not dead.
+            // With a full backlog, the socket does not respond but is not dead.
             SocketChannel filler = SocketChannel.open(UnixDomainSocketAddress.of(place.socket));
             SocketChannel filler2 = SocketChannel.open(UnixDomainSocketAddress.of(place.socket));
             SocketFile mine = new SocketFile(place.socket);
@@ -106,7 +106,7 @@ class SocketFileTest {
             SocketFile second = new SocketFile(place.socket);
             assertThatThrownBy(second::bind).hasMessageContaining("belongs to another bridge");
             bound.close();
-            // Dead now, but its owner still holds the place.
+            // The socket is dead now, but its owner still holds the path.
             assertThatThrownBy(second::bind).hasMessageContaining("belongs to another bridge");
             first.leave();
             second.bind().close();
@@ -115,7 +115,7 @@ class SocketFileTest {
     }
 
     @Test
-    void leavingDoesNotRemoveASocketThatIsNotOursAnyMore() throws Exception {
+    void shutdownDoesNotRemoveASocketThatNowBelongsToAnotherServer() throws Exception {
         try (Chunk place = new Chunk()) {
             SocketFile mine = new SocketFile(place.socket);
             mine.bind().close();
@@ -130,7 +130,7 @@ class SocketFileTest {
     }
 
     @Test
-    void aFileThatIsNoSocketIsLeftAlone() throws Exception {
+    void aFileThatIsNotASocketIsLeftAlone() throws Exception {
         try (Chunk place = new Chunk()) {
             Files.writeString(place.socket, "precious");
             assertThatThrownBy(new SocketFile(place.socket)::bind).hasMessageContaining("is not a socket");
@@ -139,7 +139,7 @@ class SocketFileTest {
     }
 
     @Test
-    void aDirectoryOfAStrangerIsRefused() throws Exception {
+    void aDirectoryOwnedByAnotherUserIsRejected() throws Exception {
         assumeTrue(Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0), "only root can give files away");
         try (Chunk place = new Chunk()) {
             Files.setAttribute(place.directory, "unix:uid", 65534);
@@ -149,10 +149,10 @@ class SocketFileTest {
         }
     }
 
-    /** With the sticky bit too, as in /tmp: whoever comes first has the name. */
+    /** Also with the sticky bit, as in /tmp: the first user to create the file owns the name. */
     @ParameterizedTest
     @ValueSource(ints = {0777, 01777, 0702})
-    void aDirectoryThatEverybodyCanWriteToIsRefused(int mode) throws Exception {
+    void aWorldWritableDirectoryIsRejected(int mode) throws Exception {
         try (Chunk place = new Chunk()) {
             Files.setAttribute(place.directory, "unix:mode", mode);
             assertThatThrownBy(new SocketFile(place.socket)::bind)
@@ -167,7 +167,7 @@ class SocketFileTest {
     }
 
     @Test
-    void aMissingParentOfTheDirectoryIsNotMade() throws Exception {
+    void aMissingParentDirectoryIsNotCreated() throws Exception {
         try (Chunk place = new Chunk()) {
             Path deep = place.directory.resolve("a").resolve("b").resolve("s.sock");
             assertThatThrownBy(new SocketFile(deep)::bind).hasMessageContaining("systemd-tmpfiles");

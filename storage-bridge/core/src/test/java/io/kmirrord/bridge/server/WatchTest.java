@@ -35,7 +35,7 @@ class WatchTest {
         return new WatchUpdate(false, offset, -1, changed, removed);
     }
 
-    /** What a reader of the stream holds after an update. */
+    /** Applies an update to the view that a reader of the stream holds. */
     private static void apply(Map<TopicIdPartition, LocalReplica> view, WatchUpdate update) {
         if (update.snapshot()) {
             view.clear();
@@ -112,7 +112,7 @@ class WatchTest {
     }
 
     @Test
-    void aSecondWatchIsRefused() throws Exception {
+    void aSecondWatchIsRejected() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             RawPeer peer = fixture.raw().hello();
             peer.send(2, new Request.Watch());
@@ -165,7 +165,7 @@ class WatchTest {
     }
 
     @Test
-    void aRefusedWatchIsAskedForAgainOnTheSameConnection() throws Exception {
+    void aRejectedWatchIsRetriedOnTheSameConnection() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             fixture.operations.refuseWatches(3);
             BridgeClient client = fixture.client();
