@@ -12,7 +12,7 @@ import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.network.Request;
 
-/** Adapter for the requests of clients on one broker line. */
+/** Adapter for client requests on one Kafka minor version. */
 final class ClientNN implements ClientLine {
     @Override
     public RequestContext context(Object request) {
@@ -21,7 +21,7 @@ final class ClientNN implements ClientLine {
 
     @Override
     public AbstractRequest body(Object request) {
-        // Unlike body(), this has the same signature on every line.
+        // Unlike body(), this has the same signature in every Kafka version.
         return ((Request) request).loggableRequest();
     }
 

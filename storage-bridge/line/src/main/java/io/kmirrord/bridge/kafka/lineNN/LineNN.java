@@ -27,7 +27,7 @@ import org.apache.kafka.server.RaftControllerNodeProvider;
 import org.apache.kafka.server.common.NodeToControllerChannelManager;
 import org.apache.kafka.server.network.BrokerEndPoint;
 
-/** Adapter for one broker line. */
+/** Adapter for one Kafka minor version. */
 public final class LineNN implements BrokerLine {
     private static final Set<String> METADATA_VERSIONS = Set.of("@metadata.versions@".split(" ", -1));
 

@@ -17,7 +17,7 @@ import org.apache.kafka.storage.internals.log.FetchDataInfo;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.jspecify.annotations.Nullable;
 
-/** Adapter of the hooks for one broker line. */
+/** Adapter of the hooks for one Kafka minor version. */
 final class LogNN implements LogLine {
 
     @Override
@@ -44,7 +44,7 @@ final class LogNN implements LogLine {
             }
             return Long.MAX_VALUE;
         } catch (OffsetOutOfRangeException e) {
-            return Long.MAX_VALUE; // retention removed it
+            return Long.MAX_VALUE; // Retention deleted it.
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -25,7 +25,7 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.jspecify.annotations.Nullable;
 import scala.Option;
 
-/** Partitions of one broker line. */
+/** Partition adapter for one Kafka minor version. */
 final class PartitionLineNN implements PartitionLine {
     @Override
     public int appendAsFollower(Partition partition, ByteBuffer batches, int leaderEpoch) {
