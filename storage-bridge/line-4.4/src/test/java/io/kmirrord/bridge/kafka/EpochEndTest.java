@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the end of an epoch after a missed cut, on the broker's own log and epochs. */
+/** Tests the end offset of an epoch after a missed truncation, on the broker's own log and epochs. */
 final class EpochEndTest {
     private static final int ABOVE = 1 << 20;
 
@@ -39,7 +39,7 @@ final class EpochEndTest {
     }
 
     @Test
-    void anEpochThatCameInTheMeantimeIsAskedForAgain() {
+    void anEpochThatArrivedInTheMeantimeIsQueriedAgain() {
         real.mirrored(2, 50, 0);
         real.mirrored(ABOVE, 50, 3);
         assertThat(EpochEnd.of(real.log, ABOVE)).contains(new OffsetAndEpoch(6, ABOVE));
@@ -47,7 +47,7 @@ final class EpochEndTest {
     }
 
     @Test
-    void everyEpochEndsWithALogThatHoldsNone() {
+    void everyEpochEndsAtTheLogEndIfTheLogHasNoEpochs() {
         assertThat(EpochEnd.of(real.log, 3)).contains(new OffsetAndEpoch(0, 3));
         real.mirrored(2, 50, 0);
         assertThat(EpochEnd.of(real.log, -1)).isEmpty();

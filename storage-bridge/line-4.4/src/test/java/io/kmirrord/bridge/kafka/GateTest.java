@@ -67,7 +67,7 @@ final class GateTest {
     }
 
     @Test
-    void aHoldStopsRecordsFromClosedOnAndNeverMarkers() throws IOException {
+    void aHoldRejectsRecordsFromPhaseClosedOnButNeverMarkers() throws IOException {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, Fence.RESOURCE_NAME);
         try (RealLog real = new RealLog(dir, "orders")) {
             for (String step : List.of("DRAINING", "CLOSED", "COMMITTED", "RELEASED")) {
@@ -101,7 +101,7 @@ final class GateTest {
     }
 
     @Test
-    void clientsAreRefusedByPhase() throws IOException {
+    void clientsAreRejectedAccordingToThePhase() throws IOException {
         try (RealLog real = new RealLog(dir, "orders")) {
             for (String phase : new String[] {"PREPARING", "MIRRORING"}) {
                 fence(phase, -1, "");
@@ -123,7 +123,7 @@ final class GateTest {
     }
 
     @Test
-    void recordsAreDeletedWhereThePartitionIsOpenAlone() throws IOException {
+    void recordsCanBeDeletedOnlyInOpenPartitions() throws IOException {
         try (RealLog real = new RealLog(dir, "orders")) {
             assertThat(gate.refuseDelete(real.log)).isNull();
             for (String phase : new String[] {"PREPARING", "MIRRORING", "STOPPING"}) {
@@ -136,7 +136,7 @@ final class GateTest {
     }
 
     @Test
-    void markersAreAppendedBeforeTheCutAndNeverAnsweredWithARetriableError() throws IOException {
+    void markersAreAppendedBeforeTheTruncationAndNeverGetARetriableError() throws IOException {
         try (RealLog real = new RealLog(dir, "orders")) {
             fence("PREPARING", -1, "");
             assertThat(gate.decide(real.log, RECORDS, 1, AppendOrigin.COORDINATOR))
@@ -150,7 +150,7 @@ final class GateTest {
     }
 
     @Test
-    void aCoordinatorIsToldThatItsMarkerIsWrittenSoThatNobodyLogsAnError() throws IOException {
+    void aCoordinatorsMarkerIsReportedAsWrittenSoThatNoErrorIsLogged() throws IOException {
         Gate ofCoordinator = gateServing(() -> "broker-1-txn-marker-sender");
         Gate ofOperator = gateServing(() -> "adminclient-1");
         try (RealLog real = new RealLog(dir, "orders")) {
@@ -204,7 +204,7 @@ final class GateTest {
     }
 
     @Test
-    void exceptionsOpenOnePartitionAlone() throws IOException {
+    void anExceptionOpensOnlyOnePartition() throws IOException {
         try (RealLog real = new RealLog(dir, "orders")) {
             fence("STOPPING", STOP_EPOCH, "0=STOPPED");
             assertThat(gate.decide(real.log, RECORDS, STOP_EPOCH, AppendOrigin.CLIENT))
@@ -216,7 +216,7 @@ final class GateTest {
     }
 
     @Test
-    void aFenceThatCannotBeReadFences() throws IOException {
+    void anUnreadableFenceStillFences() throws IOException {
         try (RealLog real = new RealLog(dir, "orders")) {
             fence(RealLog.TOPIC_ID, "v9;whatever");
             assertThat(gate.decide(real.log, RECORDS, 1, AppendOrigin.CLIENT))
@@ -239,7 +239,7 @@ final class GateTest {
     }
 
     @Test
-    void aGateThatFailsLetsNothingThroughToAFencedTopicAndAllToOthers() throws IOException {
+    void aFailingGateBlocksFencedTopicsAndPassesAllOthers() throws IOException {
         Gate failing = gateServing(() -> {
             throw new OutOfMemoryError("thrown by a test");
         });
@@ -263,7 +263,7 @@ final class GateTest {
             assertThat(gate.decide(real.log, RECORDS, STOP_EPOCH, AppendOrigin.CLIENT))
                     .isNull();
             assertThat(real.log.producerIdCount()).isZero();
-            real.mirrored(3, 50, 0); // what no leader does: shows whether the reset runs again
+            real.mirrored(3, 50, 0); // No leader does this; it shows whether the reset runs again.
             gate.decide(real.log, RECORDS, STOP_EPOCH, AppendOrigin.CLIENT);
             assertThat(real.log.producerIdCount()).isEqualTo(1);
             gate.decide(real.log, RECORDS, STOP_EPOCH + 1, AppendOrigin.CLIENT);

@@ -39,7 +39,7 @@ final class LongHistoryTest {
         "STOPPING, 0, 100, 1, false",
         "STOPPING, 0, 15000, 15000, false"
     })
-    void aStopTakesASnapshotOnlyWhereItSparesALongScan(
+    void aStopTakesASnapshotOnlyIfItAvoidsALongScan(
             String phase, int aboveStopEpoch, int batches, int producers, boolean taken) {
         for (int batch = 0; batch < batches; batch++) {
             real.mirrored(3, batch % producers, 3 * (batch / producers));

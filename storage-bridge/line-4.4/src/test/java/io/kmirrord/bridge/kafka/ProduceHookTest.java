@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.runtime.BoxedUnit;
 
-/** Answers to producers that write to a mirror topic. */
+/** Responses to producers that write to a mirror topic. */
 final class ProduceHookTest {
     private static final TopicIdPartition ORDERS = new TopicIdPartition(RealLog.TOPIC_ID, 0, "orders");
-    /** This cluster gives out ids of the first slot. */
+    /** This cluster allocates ids from the first slot. */
     private static final long ID_OF_ANOTHER_CLUSTER = 9L << 40;
 
     private final FenceView fences = new FenceView();
@@ -35,7 +35,7 @@ final class ProduceHookTest {
             new Retries(fences, new ResetKeeper(line), new Line44()),
             new RejectedBatches(new Line44(), () -> 0));
 
-    /** A request by the topic's id asks no replica manager. */
+    /** A request by topic id does not query the replica manager. */
     @SuppressWarnings("NullAway")
     private Errors answer(long producerId) {
         Map<TopicIdPartition, PartitionResponse> answers = new HashMap<>();
@@ -49,7 +49,7 @@ final class ProduceHookTest {
     }
 
     @Test
-    void whoMovedHereFromTheSourceTriesAgainAndAllOthersAreRefusedForGood() {
+    void producersMovedFromTheSourceRetryAndAllOthersAreRejectedPermanently() {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, Fence.RESOURCE_NAME);
         String key = Fence.CONFIG_PREFIX + RealLog.TOPIC_ID;
         fences.load(new ConfigurationsImage(

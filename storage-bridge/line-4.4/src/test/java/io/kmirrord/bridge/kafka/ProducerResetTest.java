@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that mirrored producers are forgotten, on the broker's own log and producer state. */
+/** Tests that mirrored producers are removed from the producer state, on the broker's own log. */
 final class ProducerResetTest {
     private static final int SOURCE_EPOCH = 3;
     private static final int STOP_EPOCH = 1 << 20;
@@ -99,14 +99,14 @@ final class ProducerResetTest {
     }
 
     @Test
-    void aRepetitionOfAMirroredBatchIsLostWithoutAReset() {
+    void aBatchThatRepeatsAMirroredSequenceIsLostWithoutAReset() {
         real.mirrored(SOURCE_EPOCH, 50, 0);
         assertThat(real.client(STOP_EPOCH, 50, 0).firstOffset()).isEqualTo(0);
         assertThat(real.log.logEndOffset()).isEqualTo(3);
     }
 
     @Test
-    void forgetsProducersOfTheMirroredPart() {
+    void removesProducersOfTheMirroredPart() {
         real.mirrored(SOURCE_EPOCH, 50, 0);
         real.mirrored(SOURCE_EPOCH, 51, 0);
         real.mark(STOP_EPOCH, System.currentTimeMillis());
@@ -116,19 +116,19 @@ final class ProducerResetTest {
     }
 
     @Test
-    void forgetsTheMirroredBatchesOfAProducerThatAlsoWroteHere() {
+    void removesTheMirroredBatchesOfAProducerThatAlsoWroteLocally() {
         real.mirrored(SOURCE_EPOCH, 50, 0);
         real.mirrored(SOURCE_EPOCH, 50, 3);
         real.mirrored(SOURCE_EPOCH, 50, 6);
         real.mark(STOP_EPOCH, System.currentTimeMillis());
-        real.mirrored(STOP_EPOCH, 50, 0); // as a follower gets the first local batch [10..12]
+        real.mirrored(STOP_EPOCH, 50, 0); // Appends the first local batch [10..12] as a follower does.
         assertThat(reset()).isEqualTo(new ProducerReset.Outcome(9, 0, 1));
         assertThat(real.client(STOP_EPOCH, 50, 3).firstOffset()).isEqualTo(13);
         assertThat(real.client(STOP_EPOCH, 50, 0).firstOffset()).isEqualTo(10);
     }
 
     @Test
-    void liveLocalProducersAreNotForgotten() {
+    void liveLocalProducersAreNotRemoved() {
         real.mirrored(SOURCE_EPOCH, 50, 0);
         real.mark(STOP_EPOCH, System.currentTimeMillis());
         real.client(STOP_EPOCH, 60, 0);
@@ -157,7 +157,7 @@ final class ProducerResetTest {
     }
 
     @Test
-    void mirroredEntriesWithoutBatchesGo() {
+    void mirroredEntriesWithoutBatchesAreRemoved() {
         real.mirroredTransaction(SOURCE_EPOCH, 80, (short) 4, false, 0);
         real.mirroredMarker(SOURCE_EPOCH, 80, (short) 5, LONG_AGO);
         real.mark(STOP_EPOCH, LONG_AGO + 1);
@@ -175,19 +175,19 @@ final class ProducerResetTest {
     }
 
     @Test
-    void entriesWithoutBatchesGoWhereTheMarkCannotBeRead() {
+    void entriesWithoutBatchesAreRemovedIfTheMarkIsUnreadable() {
         real.mirroredTransaction(SOURCE_EPOCH, 80, (short) 4, false, 0);
         real.mirroredMarker(SOURCE_EPOCH, 80, (short) 5, System.currentTimeMillis());
         assertThat(reset()).isEqualTo(new ProducerReset.Outcome(4, 1, 0));
     }
 
     @Test
-    void withoutAStopNothingIsForgotten() {
+    void withoutAStopNothingIsRemoved() {
         assertThat(MirroredPart.of(open(-1), 0, 5)).isNull();
     }
 
     @Test
-    void theMarkIsNotStampedByWhatClientsPutIntoTheirRecords() {
+    void theMarksTimestampIsIndependentOfClientRecords() {
         assertThat(ProducerReset.newestMarkerTimestamp(real.log)).isEqualTo(-1);
         long ahead = System.currentTimeMillis() + 3_600_000;
         real.mirroredTransaction(SOURCE_EPOCH, 80, (short) 4, true, ahead + 1);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A truncation after a scan in advance leaves the producer state that Kafka's own scan does. */
+/** A truncation after an advance scan leaves the same producer state as Kafka's own scan. */
 final class ProducerScanTest {
     private static final int BATCHES = 30_000;
 
@@ -32,7 +32,7 @@ final class ProducerScanTest {
         CLOSED_SEGMENT
     }
 
-    /** Returns the truncation offset, at which one transaction is open that ends later. */
+    /** Returns the truncation offset. One transaction is open at that offset and ends later. */
     private static long fill(RealLog real, History history) throws IOException {
         real.mirroredTransaction(3, 100, (short) 2, false, 0);
         for (int batch = 0; batch < BATCHES; batch++) {

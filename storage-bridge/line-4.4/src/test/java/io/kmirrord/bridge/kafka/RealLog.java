@@ -26,7 +26,7 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.storage.internals.log.VerificationGuard;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
 
-/** A log of the broker on a temporary folder, with verification of transactions off. Close it. */
+/** A broker log in a temporary directory, with transaction verification disabled. The caller must close it. */
 public final class RealLog implements AutoCloseable {
     static final Uuid TOPIC_ID = new Uuid(7, 7);
     public final UnifiedLog log;
@@ -79,7 +79,7 @@ public final class RealLog implements AutoCloseable {
         }
     }
 
-    /** A commit marker; of a higher producer epoch it clears the batches, as transaction version 2 does. */
+    /** Appends a commit marker. With a higher producer epoch, it clears the batches, as in transaction version 2. */
     void mirroredMarker(int epoch, long producerId, short producerEpoch, long timeMs) {
         log.appendAsFollower(
                 MemoryRecords.withEndTransactionMarker(
@@ -92,7 +92,7 @@ public final class RealLog implements AutoCloseable {
                 epoch);
     }
 
-    /** A control batch without producer id, as the mark is one. */
+    /** Appends a control batch without a producer id, like the mark. */
     void mark(int epoch, long timeMs) {
         log.appendAsFollower(
                 MemoryRecords.withLeaderChangeMessage(
@@ -104,7 +104,7 @@ public final class RealLog implements AutoCloseable {
                 epoch);
     }
 
-    /** Appends as the leader does for a client: the answer's first offset tells a repetition. */
+    /** Appends as the leader does for a client. The first offset of the result reveals a duplicate. */
     LogAppendInfo client(int epoch, long producerId, int sequence) {
         return log.appendAsLeader(
                 MemoryRecords.withIdempotentRecords(

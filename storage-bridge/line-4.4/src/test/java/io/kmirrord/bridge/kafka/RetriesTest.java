@@ -90,7 +90,7 @@ final class RetriesTest {
     }
 
     @Test
-    void aClosedSourceRecognizesWhatKafkaWouldEvenIfItRecompressed() throws IOException {
+    void aClosedSourceDetectsTheSameDuplicatesAsKafkaEvenAfterRecompression() throws IOException {
         try (RealLog real = new RealLog(dir, "orders", Map.of("compression.type", "gzip"))) {
             real.log.appendAsLeader(batch(0), 3);
             real.log.appendAsLeader(batch(2), 3);
@@ -105,7 +105,7 @@ final class RetriesTest {
 
     @ParameterizedTest
     @CsvSource({"STOPPED,", "STOPPED,CLOSED", "MIRRORING,COMMITTED"})
-    void anotherProducerWithTheSameIdIsNotTakenForTheMirroredOne(String phase, @Nullable String step)
+    void anotherProducerWithTheSameIdIsNotMistakenForTheMirroredOne(String phase, @Nullable String step)
             throws IOException {
         try (RealLog real = new RealLog(dir, "orders")) {
             real.log.appendAsLeader(batch(0), 3);
@@ -146,7 +146,7 @@ final class RetriesTest {
     }
 
     @Test
-    void damagedAndTransactionalRequestsAreLeftToTheGate() throws IOException {
+    void corruptAndTransactionalRequestsAreLeftToTheGate() throws IOException {
         try (RealLog real = new RealLog(dir, "orders")) {
             real.log.appendAsLeader(batch(0), 3);
             metadata(null, "CLOSED");
@@ -171,7 +171,7 @@ final class RetriesTest {
     }
 
     @Test
-    void forgottenBatchesExpire() throws IOException {
+    void batchesOfRemovedProducersExpire() throws IOException {
         AtomicLong clockMs = new AtomicLong();
         ForgottenBatches forgotten = new ForgottenBatches(clockMs::get);
         BatchId id = new BatchId(PRODUCER, (short) 0, 0);

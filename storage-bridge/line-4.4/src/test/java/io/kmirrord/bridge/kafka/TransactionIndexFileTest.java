@@ -38,7 +38,7 @@ final class TransactionIndexFileTest {
     }
 
     @Test
-    void areRepairedSoThatNoAbortedTransactionIsHidden() throws IOException {
+    void indexesAreRepairedSoThatNoAbortedTransactionIsHidden() throws IOException {
         Path file = dir.resolve("00000000000000000000.txnindex");
         try (TransactionIndex index = new TransactionIndex(0, file.toFile())) {
             index.append(aborted(0, 1, 42));
@@ -58,9 +58,9 @@ final class TransactionIndexFileTest {
         }
     }
 
-    /** The fault itself: in one append, as a follower and a mirror write, and batch by batch, as a leader does. */
+    /** Reproduces the fault: writes in one append, as a follower and a mirror do, and batch by batch, as a leader does. */
     @Test
-    void ofAReplicaThatAppendsManyBatchesAtATimeBecomeThoseOfTheLeader() throws IOException {
+    void theIndexOfAReplicaWithMultiBatchAppendsIsRepairedToMatchTheLeaders() throws IOException {
         List<MemoryRecords> batches = List.of(
                 records(0, 1, 1),
                 marker(1, 1, ABORT),
@@ -86,7 +86,7 @@ final class TransactionIndexFileTest {
     private static MemoryRecords records(long offset, long producerId, int count) {
         SimpleRecord[] records = new SimpleRecord[count];
         Arrays.fill(records, new SimpleRecord(1_000, new byte[] {1}));
-        int sequence = (int) offset; // is not checked where a log is replicated
+        int sequence = (int) offset; // The sequence is not validated during replication.
         return MemoryRecords.withTransactionalRecords(
                 offset, Compression.NONE, producerId, (short) 0, sequence, EPOCH, records);
     }
@@ -97,13 +97,13 @@ final class TransactionIndexFileTest {
     }
 
     @Test
-    void rightEntriesStayAsTheyAre() throws IOException {
+    void correctEntriesStayUnchanged() throws IOException {
         Path file = dir.resolve("00000000000000000000.txnindex");
         assertThat(TransactionIndexFile.repair(file)).as("no file").isZero();
         assertThat(file).doesNotExist();
         try (TransactionIndex index = new TransactionIndex(0, file.toFile())) {
             for (long i = 0; i < MANY; i++) {
-                // Of another producer's transaction that is still open, of none, and wrong.
+                // Three cases: another producer's transaction is still open, none is open, and an incorrect value.
                 index.append(aborted(10 * i, 10 * i + 3, 10 * i + new long[] {1, 4, 6}[(int) (i % 3)]));
             }
             assertThat(TransactionIndexFile.repair(file)).isEqualTo(MANY / 3);

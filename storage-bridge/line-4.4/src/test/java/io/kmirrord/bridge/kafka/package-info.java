@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Tests of the hooks on real logs of a broker; here, since they need a line. */
+/** Tests of the hooks on real broker logs. They are in this module because they need a specific Kafka version. */
 @NullMarked
 package io.kmirrord.bridge.kafka;
 

@@ -32,7 +32,7 @@ final class OwnBatchesTest {
     }
 
     @Test
-    void areTakenWhateverTheSettingsOfTheTopicRefuse() throws IOException {
+    void controlBatchesAreAppendedRegardlessOfTopicConfigs() throws IOException {
         Map<String, String> closed = Map.of("max.message.bytes", "1", "message.timestamp.type", "LogAppendTime");
         try (RealLog real = new RealLog(dir, "orders", closed)) {
             real.mirroredTransaction(3, 80, (short) 4, false, 0);
