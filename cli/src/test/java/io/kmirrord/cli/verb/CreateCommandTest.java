@@ -82,7 +82,7 @@ final class CreateCommandTest {
     }
 
     @Test
-    void anotherLifeOfTheNameBeginsAboveTheFormerOne() {
+    void aRecreatedMirrorStartsAboveItsPreviousGeneration() {
         var former = (RecordValue.Mirror)
                 java.util.Objects.requireNonNull(Samples.mirror("west").value());
         cluster.state.seed(new StateRecord(
@@ -107,7 +107,7 @@ final class CreateCommandTest {
     }
 
     @Test
-    void whatIsWrongIsNamedByNumber() {
+    void invalidInputIsReportedWithAnErrorCode() {
         refused(cluster, cluster.run("create", "we/st", "--source", "a:1"), CliError.BAD_NAME, "we/st", "1 to 100");
         refused(cluster, cluster.run("create", "west"), CliError.SOURCE_MISSING, "'west'", "--source");
         refused(
@@ -169,7 +169,7 @@ final class CreateCommandTest {
     }
 
     @Test
-    void aMirrorThatExistsIsRefused() {
+    void anExistingMirrorNameIsRejected() {
         cluster.state.seed(Samples.mirror("west"));
         refused(
                 cluster,
@@ -180,7 +180,7 @@ final class CreateCommandTest {
     }
 
     @Test
-    void twoOperatorsAtOnceOneWins() {
+    void onlyOneOfTwoConcurrentCreatesSucceeds() {
         cluster.state.react(record -> record.key() instanceof RecordKey.Mirror
                 ? List.of(new StateRecord(
                         new RecordKey.Mirror("west", 1, "zz"),

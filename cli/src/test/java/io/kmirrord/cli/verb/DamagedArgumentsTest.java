@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/** Command lines with damaged arguments: done or refused with a reason, and only records that readers take are written. */
+/** A command line with damaged arguments either succeeds or is rejected with a reason, and writes only records that readers accept. */
 final class DamagedArgumentsTest {
     private static final List<String> LINES = List.of(
             "create north --source north --topics a,b-.* --exclude b-x --set on.gap=fail --set groups.include=g.*",
@@ -46,7 +46,7 @@ final class DamagedArgumentsTest {
     private final StateCodec codec = new StateCodec();
 
     @Test
-    void everyCommandLineIsDoneOrRefusedWithAReason() {
+    void everyCommandLineSucceedsOrIsRejectedWithAReason() {
         int accepted = new HostileInput("arguments of mirrorctl", 60, 64 << 20).feed(this::damaged, this::isDone);
         assertThat(accepted).isPositive();
     }

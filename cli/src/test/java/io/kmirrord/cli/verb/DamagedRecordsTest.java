@@ -21,18 +21,18 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Records that somebody else wrote: whatever readers take of them, no command fails by it, for this mirror or another. */
+/** Records from another writer: no record that readers accept makes a command fail, for this mirror or another. */
 final class DamagedRecordsTest {
     private static final Path RECORDS =
             Path.of("..", "statemachine", "src", "test", "resources", "io/kmirrord/statemachine/codec/records.jsonl");
 
     private static final int COMMANDS = 6;
-    /** Most of it is allocated for the parser of the command line, whatever the record. */
+    /** Most of this memory is allocated by the command-line parser, regardless of the record. */
     private static final long BYTES_PER_COMMAND = 16 << 20;
 
     private final StateCodec codec = new StateCodec();
 
-    /** A record as text: key, blank, value. */
+    /** Returns valid records as text: the key, a space and the value. */
     private List<String> valid() throws IOException {
         List<String> all = new ArrayList<>(Files.readAllLines(RECORDS));
         all.removeIf(line -> line.endsWith(" null"));
@@ -83,7 +83,7 @@ final class DamagedRecordsTest {
         return true;
     }
 
-    /** Returns what was printed: lines of characters that can be printed. */
+    /** Returns the output, which must consist of lines of printable characters. */
     private static String runs(FakeCluster cluster, String... arguments) {
         var run = cluster.run(arguments);
         assertThat(run.exitCode()).as(run.err()).isIn(ExitCode.OK, ExitCode.REFUSED, ExitCode.PARTIAL);

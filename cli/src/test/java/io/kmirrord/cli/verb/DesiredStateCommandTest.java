@@ -32,7 +32,7 @@ final class DesiredStateCommandTest {
     private final FakeCluster cluster = west();
 
     @Test
-    void stopDesiredStatesEveryTopicStoppedAndWaitsForAllPartitions() {
+    void stopSetsEveryTopicToStoppedAndWaitsForAllPartitions() {
         obey(cluster, StateName.STOPPED);
         Leaders.confirm(cluster);
         var run = cluster.run("stop", "west");
@@ -61,7 +61,7 @@ final class DesiredStateCommandTest {
     }
 
     @Test
-    void aSecondStopWritesNothingAndIsDone() {
+    void aSecondStopWritesNothingAndSucceeds() {
         obey(cluster, StateName.STOPPED);
         assertThat(cluster.run("stop", "west").exitCode()).isEqualTo(ExitCode.OK);
         var before = cluster.state.written().size();
@@ -70,7 +70,7 @@ final class DesiredStateCommandTest {
     }
 
     @Test
-    void whoeverHasNotArrivedInTimeIsListedWithTheReason() throws Exception {
+    void partitionsThatTimeOutAreListedWithTheReason() throws Exception {
         cluster.state.seed(Samples.heartbeat(2, 180_000));
         var run = cluster.run("stop", "west", "--topics", "ord.*", "--timeout", "50ms", "-o", "json");
         assertThat(run.exitCode()).isEqualTo(ExitCode.TIMEOUT);
@@ -93,7 +93,7 @@ final class DesiredStateCommandTest {
 
     @ParameterizedTest
     @CsvSource({"stop", "failover"})
-    void aTimeoutAsksForARepairOnlyIfAPartitionHasAReason(String verb) {
+    void aTimeoutSuggestsARepairOnlyIfAPartitionHasAReason(String verb) {
         String[] command = {verb, "west", "--yes", "--timeout", "50ms"};
         assertThat(cluster.run(command).out()).contains("Next: repeat the command with a longer --timeout");
 
@@ -102,7 +102,7 @@ final class DesiredStateCommandTest {
     }
 
     @Test
-    void aFailureOfBeforeTheDesiredStateSaysNothingAboutIt() {
+    void aFailureOlderThanTheDesiredStateIsIgnored() {
         cluster.state.seed(Samples.failed("west", "users", 0, FailureCode.GAP, 1, -1));
         var run = cluster.run("stop", "west", "--topics", "users", "--timeout", "50ms");
         assertThat(run.exitCode()).isEqualTo(ExitCode.TIMEOUT);
@@ -132,7 +132,7 @@ final class DesiredStateCommandTest {
     }
 
     @Test
-    void aPartitionThatFailsForGoodEndsTheWaitAsPartial() throws Exception {
+    void aPermanentPartitionFailureEndsTheWaitAsPartial() throws Exception {
         cluster.state.react(record -> record.key() instanceof RecordKey.MirrorTopic
                 ? List.of(
                         Samples.state("west", "orders", 0, StateName.STOPPED, 20),
@@ -155,7 +155,7 @@ final class DesiredStateCommandTest {
     }
 
     @Test
-    void anotherDesiredStateMeanwhileEndsTheWait() {
+    void aConcurrentChangeOfTheDesiredStateEndsTheWait() {
         cluster.state.react(record -> record.key() instanceof RecordKey.MirrorTopic
                 ? List.of(new StateRecord(
                         new RecordKey.MirrorTopic("west", "users", Samples.GENERATION, 1, "zz"),
@@ -178,9 +178,9 @@ final class DesiredStateCommandTest {
                 .isEqualTo(2);
     }
 
-    /** Who agreed that a start may overwrite a log has not agreed that its copy is emptied later. */
+    /** Consent to overwrite a log at a start is not consent to empty the mirror partition later. */
     @Test
-    void recoverDoesNotAgreeToEmptyACopyThatMissedTombstones() {
+    void recoverDoesNotConsentToEmptyingAPartitionThatMissedTombstones() {
         var desired = Samples.desired("west", "users", Desired.MIRRORING);
         cluster.state.seed(
                 new StateRecord(
@@ -223,7 +223,7 @@ final class DesiredStateCommandTest {
     }
 
     @Test
-    void stoppedTopicsStaySo() {
+    void stoppedTopicsRemainStopped() {
         cluster.state.seed(new StateRecord(
                 new RecordKey.MirrorTopic("west", "users", Samples.GENERATION, 1, "op-0"),
                 StateValues.topic(Samples.id("users"), Desired.STOPPED, false, false, 1)));
@@ -239,13 +239,13 @@ final class DesiredStateCommandTest {
     }
 
     @Test
-    void aTopicThatIsGoneAtTheDestinationNeedsNoStop() {
+    void aTopicDeletedOnTheDestinationNeedsNoStop() {
         cluster.topics.remove("users");
         assertThat(cluster.run("stop", "west", "--topics", "users").exitCode()).isEqualTo(ExitCode.OK);
     }
 
     @Test
-    void stopWithdrawsWhatNoDaemonHasStarted() {
+    void stopWithdrawsTopicsThatNoDaemonHasStarted() {
         var open = new RecordKey.Request("west", "r-1");
         cluster.state.seed(new StateRecord(
                 open,
@@ -266,7 +266,7 @@ final class DesiredStateCommandTest {
     }
 
     @Test
-    void whatIsWrongIsNamedByNumber() {
+    void invalidInputIsReportedWithAnErrorCode() {
         refused(cluster, cluster.run("stop", "wset"), CliError.UNKNOWN_MIRROR, "'wset'", "closest match: 'west'");
         refused(
                 cluster,

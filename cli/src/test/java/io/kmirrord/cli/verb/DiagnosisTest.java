@@ -129,7 +129,7 @@ final class DiagnosisTest {
     }
 
     @Test
-    void explainTellsUnreadableOffsetsFromAbsentOnes() {
+    void explainDistinguishesUnreadableOffsetsFromAbsentOnes() {
         cluster.deniedGroups = Set.of("secret");
 
         assertThat(out("explain secret")).contains("could not be read").doesNotContain("no committed offsets");

@@ -79,7 +79,7 @@ final class DiffCommandTest {
     }
 
     @Test
-    void differencesAreShownBySubjectWithACodeOfTheirOwn() throws Exception {
+    void differencesAreShownBySubjectWithTheirOwnCode() throws Exception {
         answer(ofEverySubject(), List.of(), Map.of(Subject.GROUPS, 12));
         var run = cluster.run("diff", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.DIFFERENCES);
@@ -100,7 +100,7 @@ final class DiffCommandTest {
     }
 
     @Test
-    void whatCouldNotBeReadIsPartialAndTheRestIsShown() throws Exception {
+    void unreadableItemsMakeTheResultPartialAndTheRestIsShown() throws Exception {
         answer(ofEverySubject(), List.of(DENIED), Map.of());
         var run = cluster.run("diff", "west", "-o", "json");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.PARTIAL);
@@ -112,7 +112,7 @@ final class DiffCommandTest {
     }
 
     @Test
-    void whatIsIntendedDoesNotCount() {
+    void intendedDifferencesDoNotCount() {
         var intended = new ArrayList<>(ofEverySubject());
         intended.removeIf(one -> !one.intended());
         answer(intended, List.of(), Map.of());
@@ -125,7 +125,7 @@ final class DiffCommandTest {
     }
 
     @Test
-    void topicsAndSubjectsNarrowIt() {
+    void topicAndSubjectOptionsNarrowTheComparison() {
         answer(List.of(), List.of(), Map.of());
         var run = cluster.run(
                 "diff", "west", "--topics", "orders,u.*", "--only", "users,topics,users", "--timeout", "5s");
@@ -136,7 +136,7 @@ final class DiffCommandTest {
     }
 
     @Test
-    void aSourceThatDoesNotAnswerIsUnreachable() {
+    void aSourceThatDoesNotRespondIsUnreachable() {
         answer(false, "no broker of source:9092 answers", Map.of("code", "UNREACHABLE"));
         var run = cluster.run("diff", "west");
         assertThat(run.exitCode()).isEqualTo(ExitCode.UNREACHABLE);
@@ -152,7 +152,7 @@ final class DiffCommandTest {
     }
 
     @Test
-    void noDaemonIsNoComparisonAndNoMirrorIsNoRequest() {
+    void nothingIsComparedWithoutADaemonOrRequestedWithoutAMirror() {
         var run = cluster.run("diff", "west", "--timeout", "50ms");
         assertThat(run.exitCode()).isEqualTo(ExitCode.TIMEOUT);
         assertThat(run.err()).contains("KM5002", "diff request for mirror 'west'");

@@ -19,9 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
-/** Every command on days when something is missing: its error has a number and says what to do. */
+/** Runs every command while a prerequisite is missing: its error must have a code and a remedy. */
 final class EveryVerbTest {
-    /** All commands, with as little as they need. */
+    /** All commands, with only their required arguments. */
     private static final List<String> LINES = List.of(
             "create north --source a:9092 --check",
             "delete west",
@@ -62,7 +62,7 @@ final class EveryVerbTest {
             "state export",
             "state import /no/such/file");
 
-    /** These show or save whatever there is, also nothing. */
+    /** These commands show or save the existing state, even if it is empty. */
     private static final Set<String> CONTENT_WITH_NOTHING = Set.of(
             "create",
             "list",
@@ -110,7 +110,7 @@ final class EveryVerbTest {
         return cluster.runIn(ENVIRONMENT, (line + wait).split(" ", -1));
     }
 
-    /** A refusal has a number and says what to do; anything else is the answer itself. */
+    /** A rejection must have an error code and a remedy; any other output is the command's result. */
     private static void answers(Run run) {
         assertThat(run.exitCode()).as(run.err()).isNotEqualTo(ExitCode.INTERNAL);
         if (run.out().isBlank()) {
@@ -119,7 +119,7 @@ final class EveryVerbTest {
     }
 
     @Test
-    void allCommandsAreHere() {
+    void allCommandsAreCovered() {
         var root = Verbs.addTo(new CommandLine(CommandLine.Model.CommandSpec.create()));
         // serve does not end; AdminApiTest covers its responses.
         assertThat(Stream.concat(LINES.stream().map(EveryVerbTest::verb), Stream.of("serve")))
@@ -147,7 +147,7 @@ final class EveryVerbTest {
 
     @ParameterizedTest
     @MethodSource("lines")
-    void withANameThatIsNotKnown(String line) {
+    void withAnUnknownName(String line) {
         var run = run(VerbFixture.west(), line.replace("west", "wets"));
         answers(run);
         if (line.contains("west") && !CONTENT_WITH_NOTHING.contains(verb(line)) && !line.startsWith("salvage")) {
@@ -171,7 +171,7 @@ final class EveryVerbTest {
 
     @ParameterizedTest
     @MethodSource("lines")
-    void withoutTheRightToReadTheStateTopic(String line) {
+    void withoutPermissionToReadTheStateTopic(String line) {
         var cluster = VerbFixture.west();
         cluster.failOpening(() -> CliError.NOT_AUTHORIZED.with("User:ada needs READ on topic __mirror_state"));
         var run = run(cluster, line);
@@ -184,7 +184,7 @@ final class EveryVerbTest {
 
     @ParameterizedTest
     @MethodSource("lines")
-    void withoutATerminalOnlyWhatCannotBeTakenBackWarns(String line) {
+    void withoutATerminalOnlyIrreversibleCommandsWarn(String line) {
         var cluster = VerbFixture.west();
         cluster.type(null);
         var run = run(cluster, line);

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Commands claim health or a loss only as far as their evidence goes. */
+/** Commands report health or a loss only if they have evidence for it. */
 final class EvidenceTest {
     private static final long NOW_MS = FakeCluster.NOW_MS;
     private static final Skipped AUTO_CREATED =
@@ -233,7 +233,7 @@ final class EvidenceTest {
     }
 
     @Test
-    void listTellsFailedPartitionsFromALostSource() {
+    void listDistinguishesFailedPartitionsFromALostSource() {
         cluster.state.seed(Samples.failed("west", "users", 0, FailureCode.SOURCE_TOPIC_DELETED, 1, -1));
         assertThat(out("list")).contains("1 of 3 partitions FAILED").doesNotContain("no response from the source");
     }

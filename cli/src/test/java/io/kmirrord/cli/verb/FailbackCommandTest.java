@@ -186,7 +186,7 @@ final class FailbackCommandTest extends FailedOverClusters {
         run(ExitCode.OK, "--cluster east failback west --confirm-loss 12 --active east --confirm-consumers");
     }
 
-    /** Gives the group billing a member on west, which that many listings show. Returns the count of listings that remain. */
+    /** Gives the group billing a member on west that appears in the given number of listings. Returns the number of remaining listings. */
     private AtomicInteger memberOnWest(int listings) {
         AtomicInteger left = new AtomicInteger(listings);
         west.groups.put("billing", Set.of(ORDERS));
@@ -325,7 +325,7 @@ final class FailbackCommandTest extends FailedOverClusters {
     }
 
     @Test
-    void aPausedReverseMirrorIsNoSuccess() {
+    void aPausedReverseMirrorIsNotASuccess() {
         west.restoreStateTopic();
         define(west, "east", "east-id", Map.of());
         west.state.seed(Samples.desired("east", "orders", Desired.PAUSED));
@@ -363,7 +363,7 @@ final class FailbackCommandTest extends FailedOverClusters {
     }
 
     @Test
-    void theStopOfAnEarlierTopicOfTheSameNameIsNoTakeover() {
+    void theStopOfAnEarlierTopicOfTheSameNameIsNotATakeover() {
         west.restoreStateTopic();
         define(west, "east", "east-id", Map.of());
         west.state.seed(new StateRecord(

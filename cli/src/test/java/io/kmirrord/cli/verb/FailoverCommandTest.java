@@ -29,7 +29,7 @@ final class FailoverCommandTest {
     private final FakeCluster cluster = west();
 
     @Test
-    void itIsAStopAtOnceByItsOwnName() {
+    void failoverIsAnImmediateStopUnderItsOwnName() {
         obey(cluster, StateName.STOPPED);
         Leaders.confirm(cluster);
         var run = cluster.run("failover", "west");
@@ -104,7 +104,7 @@ final class FailoverCommandTest {
     }
 
     @Test
-    void nothingBecomesWritableBeforeSomebodyAgreedToIt() {
+    void nothingBecomesWritableBeforeTheOperatorConfirms() {
         obey(cluster, StateName.STOPPED);
         var report = Samples.progress("west", "orders", 0, 1_300, 1_100);
         cluster.progress.put(report.partition(), report);
@@ -133,7 +133,7 @@ final class FailoverCommandTest {
 
     @Test
     @DisplayName("Degraded destination: what has a leader is stopped, and the rest is listed")
-    void stopsWhatHasALeader() {
+    void stopsThePartitionsThatHaveALeader() {
         cluster.topics.put("orders", Samples.facts("orders", 1, -1));
         stopsWhatHasAState();
         var run = cluster.run("failover", "west", "--degraded");
@@ -145,7 +145,7 @@ final class FailoverCommandTest {
     }
 
     @Test
-    void partitionsWhoseStateCannotBeRecordedAreListedAndHoldUpNoOther() {
+    void partitionsWhoseStateCannotBeRecordedAreListedAndBlockNoOthers() {
         stopsWhatHasAState();
         var id = new PartitionId("west", Samples.id("orders"), 1);
         cluster.state.unreadable(StatePartitions.of(id));
@@ -159,7 +159,7 @@ final class FailoverCommandTest {
     }
 
     @Test
-    void whereNothingIsKnownOfTheMirrorThatIsSaidAtOnceWithTheWayOut() {
+    void anUnknownMirrorIsReportedImmediatelyWithARemedy() {
         cluster.state.unreadable(StatePartitions.of("west"));
         refused(
                 cluster,

@@ -69,7 +69,7 @@ final class GapWarningsTest {
     }
 
     @Test
-    void unreadableConfigsAreNotTakenForThoseOfAnOrdinaryTopic() {
+    void unreadableConfigsAreNotMistakenForThoseOfAnOrdinaryTopic() {
         cluster.configs.put("users", Map.of());
         requireNoWarning("failover west");
         cluster.configs.clear();

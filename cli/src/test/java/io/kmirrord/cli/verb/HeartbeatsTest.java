@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The verdict on a daemon does not follow the clock of mirrorctl's host. */
+/** Whether a daemon counts as running does not depend on the clock of mirrorctl's host. */
 final class HeartbeatsTest {
     private static final long NOW_MS = FakeCluster.NOW_MS;
 

@@ -14,7 +14,7 @@ import io.kmirrord.statemachine.StateName;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A topic that the user may not describe: one that somebody else mirrors must not take the commands from everybody. */
+/** A topic that another user mirrors and that this user may not describe must not make the commands unusable. */
 final class HiddenTopicsTest {
     private final FakeCluster cluster = west();
 
@@ -24,7 +24,7 @@ final class HiddenTopicsTest {
     }
 
     @Test
-    void whatIsKnownIsShown() {
+    void theAvailableInformationIsShown() {
         var run = cluster.run("describe");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out()).contains("orders", "users").doesNotContain("no leader", "deleted");
@@ -32,7 +32,7 @@ final class HiddenTopicsTest {
     }
 
     @Test
-    void aFailoverEndsOnceAllStatesSaySo() {
+    void aFailoverEndsOnceAllPartitionStatesAreStopped() {
         obey(cluster, StateName.STOPPED);
         var run = cluster.run("failover", "west", "--yes");
         assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(ExitCode.OK);

@@ -36,7 +36,7 @@ final class LocalFailoverHintTest {
     }
 
     @Test
-    void aMistypedNameIsNoEmergency() {
+    void aMistypedNameIsNotAnEmergency() {
         cluster.state.seed(Samples.forgotten(0, new FencedTopic("west", "lost", 1)));
         assertThat(cluster.run("failover", "west", "--topics", "ordres", "--yes")
                         .err())

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The moves know every finding of {@code describe}, although the coordinator's comparison finds nothing. */
+/** The moves take every finding of {@code describe} into account, even if the coordinator's comparison finds nothing. */
 final class MoveFindingsTest {
     private final FakeCluster cluster = VerbFixture.west();
 

@@ -87,7 +87,7 @@ final class OffsetGapTest {
     }
 
     @Test
-    void theSettingAppliesAndItsOffsetsAreNoAbortedTransactions() {
+    void theSettingAppliesAndItsOffsetsDoNotCountAsAbortedTransactions() {
         stopsWith(LMO + 2 + 5_000, 5_000);
         assertThat(run(ExitCode.OK, "failover", "--yes")).contains("offset gap: 5000", "transactions aborted: 2");
         assertThat(requested()).isEqualTo(5_000);
@@ -113,14 +113,14 @@ final class OffsetGapTest {
     }
 
     @Test
-    void aPartitionThatOpenedWithoutTheGapIsNoSuccess() {
+    void aPartitionThatOpenedWithoutTheGapIsNotASuccess() {
         stopsWith(LMO, 0);
         assertThat(run(ExitCode.PARTIAL, "failover", "--yes")).contains("offset gap of 0 instead of 5000");
         run(ExitCode.PARTIAL, "failover", "--yes");
     }
 
     @Test
-    void aGapThatTheSourceHasPassedIsNoSuccess() {
+    void aGapThatTheSourceHasPassedIsNotASuccess() {
         PartitionProgress lagging = Samples.progress("west", "users", 0, 9_000, LMO);
         cluster.progress.put(lagging.partition(), lagging);
         stopsWith(LMO + 5_000, 5_000);
@@ -182,7 +182,7 @@ final class OffsetGapTest {
     }
 
     @Test
-    void aDrillWithoutAGapThatBecomesTheFailoverIsNoSuccess() {
+    void aDrillWithoutAGapThatBecomesTheFailoverIsNotASuccess() {
         cluster.state.seed(new StateRecord(
                 new RecordKey.Drill("west", "orders"), new RecordValue.Drill(Samples.GENERATION, List.of(), 1)));
         FakeCluster.Run run = failOverWithOpenOrders(0);

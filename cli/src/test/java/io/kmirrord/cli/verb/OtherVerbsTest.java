@@ -42,7 +42,7 @@ final class OtherVerbsTest {
     @TempDir
     Path dir;
 
-    /** One topic as it should be, one with every kind of trouble, one that is gone. */
+    /** Sets up one healthy topic, one with every kind of problem, and one that was deleted. */
     private void trouble() {
         cluster.state.seed(
                 Samples.desired("west", "trouble", Desired.MIRRORING),
@@ -93,7 +93,7 @@ final class OtherVerbsTest {
                 "config west",
                 "config west -o json"
             })
-    void theyPrintAsWritten(String command) throws Exception {
+    void outputMatchesTheExpectedText(String command) throws Exception {
         trouble();
         var run = cluster.run(command.split(" ", -1));
         assertThat(run.err()).isEmpty();
@@ -103,7 +103,7 @@ final class OtherVerbsTest {
     }
 
     @Test
-    void whatACopyMissesIsShownAndIsNoLag() throws Exception {
+    void recordsMissingFromAMirrorPartitionAreShownAndAreNotLag() throws Exception {
         cluster.state.seed(Samples.missing("west", "orders", 0, 200, 350));
         cluster.progress.put(
                 new PartitionId("west", Samples.id("orders"), 0), Samples.progress("west", "orders", 0, 350, 200));
@@ -118,7 +118,7 @@ final class OtherVerbsTest {
     }
 
     @Test
-    void aSourceThatIsAwayIsSaidWithItsLastOffsetsAndALagThatASilentDaemonDoesNotHoldUp() throws Exception {
+    void anUnreachableSourceShowsItsLastOffsetsAndASilentDaemonDoesNotFreezeTheLag() throws Exception {
         var last = Samples.progress("west", "orders", 0, 1_000, 1_000);
         var away = new PartitionProgress(
                 last.partition(), "orders", 0, 0, 1_000, 1_000, 1_000, 95_000, FakeCluster.NOW_MS - 95_000, 0, "", 0);
@@ -137,7 +137,7 @@ final class OtherVerbsTest {
     }
 
     @Test
-    void whatWasDoneStandsInTheHistoryWithWhatItCost() throws Exception {
+    void historyListsOperationsWithTheirCost() throws Exception {
         var last = Samples.progress("west", "orders", 0, 1_500, 1_200);
         cluster.progress.put(last.partition(), last);
         obey(cluster, StateName.STOPPED);
@@ -151,7 +151,7 @@ final class OtherVerbsTest {
     }
 
     @Test
-    void thePlanTellsTheCostAndLagTheTrend() throws Exception {
+    void planShowsTheCostAndLagShowsTheTrend() throws Exception {
         var now = Samples.progress("west", "orders", 0, 10_000, 4_000);
         cluster.progress.put(now.partition(), now);
         cluster.earlier.put(
@@ -187,7 +187,7 @@ final class OtherVerbsTest {
     }
 
     @Test
-    void aTopicThatIsDesiredStoppedButIsNotKeepsItsMirror() {
+    void aTopicThatHasNotFinishedStoppingPreventsDeletingItsMirror() {
         assertThat(cluster.run("stop", "west", "--no-wait").exitCode()).isEqualTo(ExitCode.OK);
         assertThat(cluster.run("delete", "west").err()).contains("KM2004").contains("orders, users");
         cluster.topics.clear();
@@ -234,7 +234,7 @@ final class OtherVerbsTest {
     }
 
     @Test
-    void patternsThatAreWrongAreNamedByNumber() {
+    void invalidPatternsAreReportedWithAnErrorCode() {
         refused(
                 cluster,
                 cluster.run("config", "west", "--remove-topics", "order"),
@@ -280,7 +280,7 @@ final class OtherVerbsTest {
     }
 
     @Test
-    void settingsThatAreWrongAreNamedByNumber() {
+    void invalidSettingsAreReportedWithAnErrorCode() {
         refused(
                 cluster,
                 cluster.run("config", "west", "--set", "sasl.jaas.config=x", "--set", "on.gap=no"),
@@ -306,7 +306,7 @@ final class OtherVerbsTest {
     }
 
     @Test
-    void whatTheClusterRefusesHasTheExitCodeOfItsKind() {
+    void aRejectionByTheClusterHasTheExitCodeOfItsKind() {
         for (var error : List.of(
                 CliError.STATE_TOPIC_MISSING,
                 CliError.FOREIGN_FORMAT,
@@ -351,7 +351,7 @@ final class OtherVerbsTest {
     }
 
     @Test
-    void theFormatBeforeTheVerbHoldsForIt() {
+    void aFormatOptionBeforeTheCommandAppliesToIt() {
         assertThat(cluster.run("-o", "json", "list").out()).startsWith("{");
     }
 
@@ -375,7 +375,7 @@ final class OtherVerbsTest {
                 "no such file");
     }
 
-    /** This host's clock is two minutes behind that of a daemon, which would take the request for expired. */
+    /** This host's clock is two minutes behind that of a daemon, which would treat the request as expired. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -384,7 +384,7 @@ final class OtherVerbsTest {
                 "promote west --timeout 10ms --quiet-period 1ms",
                 "diff west --timeout 10ms"
             })
-    void whatIsRequestedLastsByTheClocksOfTheDaemons(String line) {
+    void requestExpiryFollowsTheClocksOfTheDaemons(String line) {
         cluster.state.seed(Samples.heartbeat(1, -120_000));
         cluster.run(line.split(" "));
         assertThat(values(cluster, DaemonRequest.class))
@@ -393,7 +393,7 @@ final class OtherVerbsTest {
     }
 
     @Test
-    void anUnreadablePatternOfOneMirrorEndsNoExplanation() {
+    void anUnreadablePatternOfOneMirrorDoesNotFailExplain() {
         cluster.state.seed(Samples.mirror("odd", "(", "nowhere"), Samples.mirror("east", "nowhere"));
         var run = cluster.run("explain", "nowhere");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);

@@ -70,7 +70,7 @@ final class PrintedCommandsTest extends FailedOverClusters {
     }
 
     @Test
-    void itsDocumentKeepsItsFields() {
+    void theJsonDocumentKeepsItsFields() {
         assertThat(run(ExitCode.OK, "--cluster east failback west --confirm-loss 12 -o yaml")
                         .out())
                 .startsWith("verb: failback");
@@ -136,7 +136,7 @@ final class PrintedCommandsTest extends FailedOverClusters {
     }
 
     @Test
-    void aControlCharacterInANameIsNoMarkup() {
+    void aControlCharacterInANameIsNotMarkup() {
         assertThat(east.run("describe", "a\037b").err()).contains("u001fb");
     }
 
@@ -177,7 +177,7 @@ final class PrintedCommandsTest extends FailedOverClusters {
     }
 
     @Test
-    void aSourceDoesNotTakeTheDestinationsCommandForItsOwn() {
+    void aSourceDoesNotMistakeTheDestinationsCommandForItsOwn() {
         assertThat(Commands.on("west", FindingCode.RPO_EXCEEDED.remedy(new CommandTarget("m", List.of(), true))))
                 .contains("`mirrorctl --cluster DESTINATION rpo release m`");
         assertThat(Commands.on("east", FindingCode.RPO_EXCEEDED.remedy("m")))

@@ -44,7 +44,7 @@ final class PromoteCommandTest {
         return new Outcome(done, message, 1, FakeCluster.NOW_MS, details);
     }
 
-    /** Daemons that answer the checks before and after the stop, null for never, and stop what should be stopped. */
+    /** Simulates daemons that respond to the checks before and after the stop (null for no response), and stop the requested topics. */
     private void answer(Outcome before, @Nullable Outcome after) {
         Surveys.coordinate(cluster);
         cluster.state.react(record -> {
@@ -89,7 +89,7 @@ final class PromoteCommandTest {
     }
 
     @Test
-    void whatIsLeftBehindBeforeTheStopLeavesEverythingAsItIs() {
+    void unreplicatedDataBeforeTheStopChangesNothing() {
         answer(outcome(false, "timed out: orders-0 (producer id 7 epoch 0)", Map.of("code", "LAG")), null);
         Run run = cluster.run("promote", "west", "--topics", "orders", "--timeout", "5s", "--quiet-period", "2s");
         assertThat(run.exitCode()).isEqualTo(ExitCode.LAGGING);
@@ -102,7 +102,7 @@ final class PromoteCommandTest {
     }
 
     @Test
-    void whatIsLeftBehindAfterTheStopIsNamedRecordedAndNamedAgain() {
+    void unreplicatedDataAfterTheStopIsReportedRecordedAndReportedAgain() {
         answer(LEVEL, outcome(false, "", Map.of("code", "LAG", "left", "orders-0 is 5 offsets behind\ngroup g")));
         for (int attempt = 0; attempt < 2; attempt++) {
             Run run = cluster.run("promote", "west");
@@ -113,7 +113,7 @@ final class PromoteCommandTest {
     }
 
     @Test
-    void aFencedTopicThatTheStateTopicHasLostIsNoSuccess() {
+    void aFencedTopicThatTheStateTopicHasLostIsNotASuccess() {
         answer(LEVEL, outcome(true, "", Map.of()));
         cluster.state.seed(Samples.forgotten(0, new FencedTopic("west", "never-seen", 1)));
 
@@ -124,7 +124,7 @@ final class PromoteCommandTest {
     }
 
     @Test
-    void aMissingComparisonAfterTheStopIsNoSuccess() {
+    void aMissingComparisonAfterTheStopIsNotASuccess() {
         answer(LEVEL, null);
         Run run = cluster.run("promote", "west", "--timeout", "50ms");
         assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
@@ -132,7 +132,7 @@ final class PromoteCommandTest {
     }
 
     @Test
-    void anOlderCoordinatorIsNotAsked() {
+    void anOlderCoordinatorGetsNoRequest() {
         cluster.state.lead(StatePartitions.of("west"), 2);
         refused(cluster, cluster.run("promote", "west"), CliError.LAGGING, "node 2", "version 0.1.0", "upgrade");
     }
@@ -148,7 +148,7 @@ final class PromoteCommandTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void noDaemonIsNoPromotion(boolean recorded) {
+    void aPromotionFailsWithoutADaemon(boolean recorded) {
         cluster.state.lose(record -> !recorded && record.value() instanceof Outcome);
         Run run = cluster.run("promote", "west", "--timeout", "50ms", "--quiet-period", "1ms");
         assertThat(run.exitCode()).isEqualTo(ExitCode.TIMEOUT);
@@ -157,7 +157,7 @@ final class PromoteCommandTest {
     }
 
     @Test
-    void theTimeOfAPromotionBeginsWithTheAnswerOfTheOperator() {
+    void theTimeoutOfAPromotionStartsWhenTheOperatorConfirms() {
         answer(LEVEL, LEVEL);
         cluster.typeFor(Duration.ofMinutes(5));
         // The daemons keep sending heartbeats meanwhile.

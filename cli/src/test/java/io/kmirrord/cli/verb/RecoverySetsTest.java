@@ -82,7 +82,7 @@ final class RecoverySetsTest {
     }
 
     @Test
-    void anOldPointIsRejectedBeforeTheQuestionUnlessItsLossIsConfirmed() {
+    void anOldPointIsRejectedBeforeThePromptUnlessItsLossIsConfirmed() {
         respond(true, OLD);
         cluster.type("east");
         assertThat(run("failover west --consistent --confirm-loss 339").err())

@@ -41,7 +41,7 @@ final class RepeatedFailbackTest extends FailedOverClusters {
     }
 
     @Test
-    void aRejectionStandsWhileATopicIsNotStarted() {
+    void aRejectionRemainsWhileATopicIsNotStarted() {
         rejectStart(false);
         assertThat(run(ExitCode.REFUSED, FAILBACK).err()).contains("KM2015");
     }

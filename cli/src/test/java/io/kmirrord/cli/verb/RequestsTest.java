@@ -111,7 +111,7 @@ final class RequestsTest {
                 .send("r", Set.of(3, 1, 2), node -> new DaemonRequest.SalvagePruneRequest(node, List.of(), 1));
     }
 
-    /** Returns the tombstones in the order of their writing: the id of a request, or "outcome:" and the id. */
+    /** Returns the tombstones in the order in which they were written: the id of a request, or "outcome:" and the id. */
     private String removed() {
         return state.written().stream()
                 .filter(record -> record.value() == null)

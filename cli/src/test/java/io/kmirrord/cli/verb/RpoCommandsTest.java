@@ -218,7 +218,7 @@ final class RpoCommandsTest {
     }
 
     @Test
-    void aPolicyWithAPrefixSurvivesASwitchThereAndBack() {
+    void aPolicyWithAPrefixSurvivesASwitchoverAndItsReversal() {
         RpoPolicy own = new RpoPolicy(
                 List.of(new RpoPolicy.Rule("west[.]pay.*", 60_000, 0), RpoPolicy.Rule.exempting("west.pay2")));
         TopicNames names = TopicNames.of(Map.of(TopicNames.PREFIX, "west."));

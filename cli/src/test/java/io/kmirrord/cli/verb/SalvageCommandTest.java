@@ -66,7 +66,7 @@ final class SalvageCommandTest {
                 .contains(CliError.NO_TOPIC_MATCHES.number(), "ordres");
     }
 
-    /** Daemons that delete what they are asked to, except for some. */
+    /** Simulates daemons that delete the requested salvages, except for the stuck ones. */
     private void obey(Set<Integer> nodes, Set<String> stuck) {
         cluster.state.react(record -> {
             if (!(record.value() instanceof DaemonRequest.SalvagePruneRequest asked)
@@ -104,7 +104,7 @@ final class SalvageCommandTest {
                 "salvage show west orders-1/17-7-2 -o json",
                 "salvage prune west --older-than 30d --dry-run"
             })
-    void theyPrintAsWritten(String command) throws Exception {
+    void outputMatchesTheExpectedText(String command) throws Exception {
         var run = cluster.run(command.split(" ", -1));
         assertThat(run.err()).isEmpty();
         assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
@@ -113,7 +113,7 @@ final class SalvageCommandTest {
     }
 
     @Test
-    void namesThatNobodyHasAreRefused() {
+    void unknownNamesAreRejected() {
         refused(cluster, cluster.run("salvage", "list", "wets"), CliError.UNKNOWN_MIRROR, "'wets'", "west");
         refused(cluster, cluster.run("salvage", "show", "west", "x-0/1"), CliError.UNKNOWN_SALVAGE, "'x-0/1'");
         refused(cluster, cluster.run("salvage", "prune", "west", "x-0/1"), CliError.UNKNOWN_SALVAGE, "'x-0/1'");
@@ -137,7 +137,7 @@ final class SalvageCommandTest {
     }
 
     @Test
-    void eachNodeIsAskedForItsOwnAndTheRequestsAreRemoved() {
+    void eachNodeGetsARequestForItsOwnSalvagesAndTheRequestsAreRemoved() {
         obey(Set.of(1, 2), Set.of());
         var run = cluster.run("salvage", "prune", "west", "--older-than", "30d");
         assertThat(run.exitCode()).as(run.err() + run.out()).isEqualTo(ExitCode.OK);
@@ -168,7 +168,7 @@ final class SalvageCommandTest {
     }
 
     @Test
-    void partlyDoneIsSaidWithTheListAndTheReasons() throws Exception {
+    void aPartialResultIsReportedWithTheListAndTheReasons() throws Exception {
         obey(Set.of(1), Set.of("orders-0/17-7-1"));
         var run = cluster.run(
                 "salvage",
@@ -196,7 +196,7 @@ final class SalvageCommandTest {
     }
 
     @Test
-    void nobodyWhoAnswersIsOutOfTimeAndNoWaitAsksOnly() {
+    void noResponseIsATimeoutAndNoWaitOnlySendsTheRequests() {
         var run = cluster.run("salvage", "prune", "west", "orders-1/17-7-2", "--timeout", "100ms");
         assertThat(run.exitCode()).isEqualTo(ExitCode.TIMEOUT);
         assertThat(run.out()).contains("NO_ANSWER").contains("the request is pending until 2026-12-01T12:01:00Z");

@@ -140,7 +140,7 @@ final class Scene {
         west.failOpening(() -> CliError.UNREACHABLE.with("no response from w:9092"));
     }
 
-    /** Damages that many topics in each of five ways. */
+    /** Damages the given number of topics in each of five ways. */
     void damage(int each) {
         for (int number = 0; number < each; number++) {
             String suffix = each == 1 ? "" : Integer.toString(100 + number);

@@ -96,7 +96,7 @@ final class ScreensTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"describe west", "plan failover west", "failover west --yes"})
-    void allListsWhatASummaryCounts(String command) {
+    void theAllOptionListsTheItemsThatASummaryCounts(String command) {
         assertThat(text(damaged(20), command)).contains("20 topics").doesNotContain("table119", "RETAINS_LESS");
         assertThat(text(damaged(20), command + " --all")).contains("table119 has 119 older offsets", "RETAINS_LESS");
     }

@@ -109,7 +109,7 @@ final class SiteFailoverTest {
     }
 
     @Test
-    void aWrongSelectionOrAnswerChangesNothing() {
+    void aWrongSelectionOrConfirmationChangesNothing() {
         VerbFixture.refused(cluster, run("failover --source wets"), CliError.UNKNOWN_SOURCE, "north, west");
         VerbFixture.refused(cluster, run("failover a x --yes"), CliError.UNKNOWN_MIRROR, "'x'");
         VerbFixture.refused(cluster, run("failover a --source west"), CliError.CONTRADICTION, "--source");
@@ -227,7 +227,7 @@ final class SiteFailoverTest {
     }
 
     @Test
-    void anUnreadablePartOfTheStateIsNoSuccess() {
+    void anUnreadablePartOfTheStateIsNotASuccess() {
         cluster.state.unreadable(StatePartitions.of("n"));
         assertThat(run(ExitCode.PARTIAL, "failover --source west --yes").out()).contains("Mirrors may be missing");
         assertThat(run(ExitCode.PARTIAL, "failover a n --yes").out()).contains(CliError.LEADERLESS.number());

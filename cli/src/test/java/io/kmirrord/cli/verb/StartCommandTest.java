@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class StartCommandTest {
     private final FakeCluster cluster = west();
 
-    /** A daemon that starts one topic, which reaches a state. */
+    /** Simulates a daemon that starts one topic, which then reaches the given state. */
     private void answerWith(String topic, StateName reached) {
         answerWith(topic, reached, Map.of("created", topic));
     }
@@ -87,7 +87,7 @@ final class StartCommandTest {
     }
 
     @Test
-    void startAsksTheDaemonAndWaitsForItsTopics() {
+    void startSendsARequestToTheDaemonAndWaitsForItsTopics() {
         answerWith("invoices", StateName.MIRRORING);
         var run = cluster.run("start", "west", "--topics", "invoices", "--exclude", "tmp.*", "--overwrite-local");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
@@ -107,7 +107,7 @@ final class StartCommandTest {
 
     @ParameterizedTest
     @CsvSource({"earliest, -2", "latest, -1", "2023-11-14T00:00:00+02:00, 1699912800000"})
-    void theRequestSaysFromWhichRecordOn(String from, long fromMs) {
+    void theRequestSpecifiesTheFirstRecordToReplicate(String from, long fromMs) {
         cluster.run("start", "west", "--from", from, "--no-wait");
         assertThat(values(cluster, DaemonRequest.StartRequest.class))
                 .extracting(DaemonRequest.StartRequest::fromMs)
@@ -116,7 +116,7 @@ final class StartCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"yesterday", "2023-11-14T00:00:00", "2923-11-14T00:00:00Z", "1699912800000", ""})
-    void aTimeThatIsNoneOrNotOverIsAnError(String from) {
+    void anInvalidOrFutureTimeIsAnError(String from) {
         var run = cluster.run("start", "west", "--from", from);
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run.err()).contains("KM1016", "'" + from + "'", "accepted: a past time with a time zone");
@@ -137,7 +137,7 @@ final class StartCommandTest {
     }
 
     @Test
-    void whatAStartCutIsInItsOutcomeAndSummedUpWithoutTheInventoryOfSalvages() {
+    void theTruncationsOfAStartAreInItsOutcomeAndSummedWithoutTheSalvageInventory() {
         cluster.topics.put("invoices", Samples.facts("invoices", 1, 2));
         cluster.state.react(record -> {
             if (!(record.key() instanceof RecordKey.Request request)
@@ -175,7 +175,7 @@ final class StartCommandTest {
     }
 
     @Test
-    void aStartThatCutNothingSaysSoInItsOutcomeOnly() {
+    void aStartThatTruncatedNothingReportsItOnlyInItsOutcome() {
         answerWith("invoices", StateName.MIRRORING);
         var run = cluster.run("start", "west", "--topics", "invoices");
         assertThat(run.out()).doesNotContain("records cut");
@@ -183,7 +183,7 @@ final class StartCommandTest {
     }
 
     @Test
-    void cutsOfBeforeAreNotThoseOfAConsentThatIsGivenLater() {
+    void earlierTruncationsAreNotAttributedToALaterConsent() {
         var early = cut(Samples.GENERATION, 8, SalvageReason.PREPARING, 60, 80);
         cluster.state.seed(Samples.failed("west", "users", 0, FailureCode.CUT_OVER_LIMIT, 1, -1));
         cluster.state.react(record -> record.key() instanceof RecordKey.MirrorTopic desired
@@ -205,7 +205,7 @@ final class StartCommandTest {
     }
 
     @Test
-    void aTopicThatDoesNotArriveIsListed() {
+    void aTopicThatDoesNotReachItsDesiredStateIsListed() {
         answerWith("invoices", StateName.PREPARING);
         var run = cluster.run("start", "west", "--topics", "inv.*", "--timeout", "50ms");
         assertThat(run.exitCode()).isEqualTo(ExitCode.TIMEOUT);
@@ -213,7 +213,7 @@ final class StartCommandTest {
     }
 
     @Test
-    void aTopicThatIsNotCreatedYetIsListedAsThat() {
+    void aTopicThatIsNotCreatedYetIsListedAsSuch() {
         answerWith("invoices", StateName.PREPARING);
         cluster.topics.remove("invoices");
         cluster.state.react(record -> record.value() instanceof DaemonRequest.StartRequest start
@@ -242,7 +242,7 @@ final class StartCommandTest {
     }
 
     @Test
-    void aRefusalOfTheDaemonIsShownWithItsDetails() {
+    void aRejectionByTheDaemonIsShownWithItsDetails() {
         cluster.state.react(record -> record.key() instanceof RecordKey.Request request && record.value() != null
                 ? List.of(outcome(request, false, "node 3 has no bridge", Map.of("missing", "3")))
                 : List.of());
@@ -257,7 +257,7 @@ final class StartCommandTest {
     }
 
     @Test
-    void withoutAnAnswerItSaysWhoseDaemonIsSilent() {
+    void withoutAResponseTheErrorNamesTheBrokerWhoseDaemonIsSilent() {
         cluster.state.lead(StatePartitions.of("west"), 3);
         var run = cluster.run("start", "west", "--topics", "invoices", "--timeout", "50ms");
         assertThat(run.exitCode()).isEqualTo(ExitCode.TIMEOUT);
@@ -298,7 +298,7 @@ final class StartCommandTest {
     }
 
     @Test
-    void whatIsWrongIsNamedByNumber() {
+    void invalidInputIsReportedWithAnErrorCode() {
         refused(cluster, cluster.run("start", "wset"), CliError.UNKNOWN_MIRROR, "'wset'", "closest match: 'west'");
         refused(cluster, cluster.run("start", "west", "--topics", "orders"), CliError.ALREADY_STARTED, "orders");
         refused(cluster, cluster.run("start", "west", "--topics", "__x"), CliError.RESERVED_TOPIC, "__x");
@@ -314,7 +314,7 @@ final class StartCommandTest {
     }
 
     @Test
-    void aDryRunSaysWhatWouldBeAsked() {
+    void aDryRunShowsTheRequestThatWouldBeSent() {
         cluster.state.react(record -> record.key() instanceof RecordKey.Request request
                         && record.value() instanceof DaemonRequest.StartPreview
                 ? List.of(outcome(request, true, "would start invoices", Map.of("would cut invoices-0", "3 records")))
@@ -332,7 +332,7 @@ final class StartCommandTest {
     }
 
     @Test
-    void aStartThatWouldCutWhatWasWrittenHereNamesItAndTheConsent() {
+    void aStartThatWouldTruncateDestinationWritesNamesThemAndTheRequiredConsent() {
         cluster.state.react(record -> record.key() instanceof RecordKey.Request request
                         && record.value() instanceof DaemonRequest.StartRequest start
                         && start.confirmedLoss() < 3

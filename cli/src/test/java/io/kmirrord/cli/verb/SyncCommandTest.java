@@ -29,7 +29,7 @@ final class SyncCommandTest {
     }
 
     @Test
-    void whatTheDaemonFoundIsShownAndTheRequestGoes() {
+    void theDaemonsResultIsShownAndTheRequestIsRemoved() {
         answer(true, "everything was checked", Map.of("started", "new-1,new-2", "topics", "1", "groups", "0"));
         var run = cluster.run("sync", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
@@ -54,14 +54,14 @@ final class SyncCommandTest {
     }
 
     @Test
-    void noDaemonIsNoSync() {
+    void aSyncFailsWithoutADaemon() {
         var run = cluster.run("sync", "west", "--timeout", "50ms");
         assertThat(run.exitCode()).isEqualTo(ExitCode.TIMEOUT);
         assertThat(run.err()).contains("KM5002", "sync request for mirror 'west'");
     }
 
     @Test
-    void whatIsAskedForAtOnceIsWaitedFor() {
+    void anImmediateSyncIsAwaited() {
         refused(cluster, cluster.run("sync", "west", "--no-wait"), CliError.CONTRADICTION, "sync", "--no-wait");
         refused(cluster, cluster.run("sync", "west", "--dry-run"), CliError.CONTRADICTION, "sync", "--dry-run");
         refused(cluster, cluster.run("sync", "north"), CliError.UNKNOWN_MIRROR, "north");

@@ -99,7 +99,7 @@ final class UnfinishedSwitchoverTest {
     }
 
     @Test
-    void theStoppedMirrorOfAnEarlierTripIsNotHealthyUntilItStartsAgain() throws IOException {
+    void theStoppedMirrorOfAnEarlierSwitchoverIsNotHealthyUntilItStartsAgain() throws IOException {
         FakeCluster source = new FakeCluster();
         source.state.seed(
                 Samples.mirror("east", "orders"),
@@ -152,7 +152,7 @@ final class UnfinishedSwitchoverTest {
     }
 
     @Test
-    void aRecordedTextThatIsNoSwitchoverCommandIsNotRecommended() {
+    void aRecordedTextThatIsNotASwitchoverCommandIsNotRecommended() {
         for (String text : List.of("mirrorctl --cluster east delete west", COMMAND + "; echo other")) {
             FakeCluster source = new FakeCluster();
             source.state.seed(heartbeat(1, 0, HELD));

@@ -50,7 +50,7 @@ final class VerbFixture {
                 .forEach(report -> cluster.progress.put(report.partition(), report));
     }
 
-    /** Daemons that bring every partition of a topic into its desired state at once. */
+    /** Simulates daemons that immediately bring every partition of a topic into its desired state. */
     static void obey(FakeCluster cluster, StateName reached) {
         cluster.state.react(record -> record.key() instanceof RecordKey.MirrorTopic desired
                 ? IntStream.range(0, partitions(cluster, desired.topic()))
@@ -68,7 +68,7 @@ final class VerbFixture {
         return facts.isHidden() ? 1 : facts.leaders().size();
     }
 
-    /** Asserts that a command was refused by its number and wrote nothing. */
+    /** Asserts that a command was rejected with the given error code and wrote nothing. */
     static void refused(FakeCluster cluster, Run run, CliError error, String... texts) {
         assertThat(run.err())
                 .contains(error.number() + ": ")
@@ -88,7 +88,7 @@ final class VerbFixture {
                 .toList();
     }
 
-    /** Gives each daemon the heartbeat of 0.6.0, with this room in bytes. */
+    /** Gives each daemon the heartbeat of 0.6.0, with the given salvage space in bytes. */
     static void upgradeDaemons(FakeCluster cluster, long salvageRoom) {
         List.of(1, 2)
                 .forEach(node -> cluster.state.seed(new StateRecord(

@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The verbs against real brokers, without daemons; in one test a listener plays them. */
+/** Runs the commands against real brokers, without daemons. In one test, a listener simulates the daemons. */
 @Tag("state")
 final class VerbsIT {
     @RegisterExtension
@@ -121,7 +121,7 @@ final class VerbsIT {
     }
 
     @Test
-    void aWaitThatIsInterruptedSaysWhatGoesOn() {
+    void anInterruptedWaitReportsWhatContinues() {
         ok(mirrorctl("interrupted", "create", "west", "--source", "127.0.0.1:9", "--topics", "orders"));
         var start = new JavaCommand("mirrorctl", Mirrorctl.class.getName(), JavaCommand.ownClassPath())
                 .arguments(List.of("--bootstrap-server", bootstrap, "--state-topic", "interrupted", "start", "west"))
@@ -140,7 +140,7 @@ final class VerbsIT {
     }
 
     @Test
-    void aStartThatNoDaemonAnswersEndsInTimeAndSaysWhoseIsSilent() {
+    void aStartWithoutAResponseTimesOutAndNamesTheSilentDaemon() {
         ok(mirrorctl("unanswered", "create", "west", "--source", "127.0.0.1:9", "--topics", "orders"));
         var begin = System.nanoTime();
         var start = mirrorctl("unanswered", "start", "west", "--timeout", "3s");

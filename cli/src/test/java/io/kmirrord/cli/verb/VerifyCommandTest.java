@@ -41,7 +41,7 @@ final class VerifyCommandTest {
         return VerifyPass.begin(Samples.GENERATION, sinceMs).within(10, 90).advanced(90, 4_096, 0, List.of());
     }
 
-    /** Daemons that compare at once. */
+    /** Simulates daemons that complete a comparison immediately. */
     private void daemons(UnaryOperator<VerifyPass> ordersOne) {
         cluster.state.react(record -> record.value() instanceof DaemonRequest.VerifyRequest request
                 ? List.of(
@@ -52,7 +52,7 @@ final class VerifyCommandTest {
     }
 
     @Test
-    void equalCopiesAreZeroAndTheRequestIsRemoved() {
+    void equalPartitionsExitWithZeroAndTheRequestIsRemoved() {
         daemons(pass -> pass);
         var run = cluster.run("verify", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
@@ -87,7 +87,7 @@ final class VerifyCommandTest {
     }
 
     @Test
-    void whatCannotBeComparedIsPartialAndNotWaitedFor() {
+    void partitionsThatCannotBeComparedMakeAPartialResultAndAreNotAwaited() {
         cluster.state.seed(Samples.failed("west", "orders", 1, FailureCode.GAP, 3, -1));
         daemons(pass -> pass);
         cluster.state.react(record -> record.value() instanceof DaemonRequest.VerifyRequest request
@@ -102,7 +102,7 @@ final class VerifyCommandTest {
     }
 
     @Test
-    void whatTakesLongerGoesOnAndCanBeEnded() {
+    void aVerificationThatTimesOutContinuesAndCanBeCancelled() {
         var late = cluster.run("verify", "west", "--timeout", "50ms", "--topics", "ord.*", "--rate", "2000");
         assertThat(late.exitCode()).as(late.err()).isEqualTo(ExitCode.TIMEOUT);
         assertThat(late.out()).contains("no difference so far; 0 of 2 partitions", "mirrorctl verify west --status");
