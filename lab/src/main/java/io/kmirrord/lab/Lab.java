@@ -12,7 +12,7 @@ import io.kmirrord.lab.sandbox.UpCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The program {@code mirrorctl} of a clone: that of the package, with demo, sandbox and benchmark. */
+/** The {@code mirrorctl} program of a repository clone: the packaged commands, plus demo, sandbox and benchmark. */
 public final class Lab {
     private Lab() {}
 

@@ -55,7 +55,7 @@ final class LabTest {
         "sandbox-status.txt, sandbox status --help",
         "sandbox-down.txt, sandbox down --help"
     })
-    void theHelpIsAsWritten(String golden, String arguments) throws Exception {
+    void theHelpMatchesTheExpectedText(String golden, String arguments) throws Exception {
         assertThat(console.run(arguments.split(" ", -1))).isEqualTo(ExitCode.OK);
         Golden.check("help-" + golden, console.out());
         assertThat(console.err()).isEmpty();
@@ -102,7 +102,7 @@ final class LabTest {
     }
 
     @Test
-    void errorsAreOneDocumentWhereJsonIsAskedFor() throws Exception {
+    void errorsAreOneDocumentIfJsonIsRequested() throws Exception {
         assertThat(console.run("-o", "json", "demo")).isEqualTo(ExitCode.USAGE);
         assertThat(new ObjectMapper()
                         .readTree(console.out())
@@ -112,7 +112,7 @@ final class LabTest {
     }
 
     @Test
-    void theCommandsOfThePackageAreHereToo() {
+    void thePackagedCommandsAreAvailableToo() {
         assertThat(console.run("sandbox", "help")).isEqualTo(ExitCode.OK);
         assertThat(console.run("--help")).isEqualTo(ExitCode.OK);
         assertThat(console.out()).contains("failover", "demo", "sandbox");
@@ -121,7 +121,7 @@ final class LabTest {
     }
 
     @Test
-    void aFolderThatIsInUseIsRefused() throws Exception {
+    void aDirectoryThatIsInUseIsRejected() throws Exception {
         Files.createFile(dir.resolve("something"));
         assertThat(console.run("demo", "--dir", dir.toString())).isEqualTo(ExitCode.REFUSED);
         assertThat(console.err()).contains(dir.toString()).contains("empty or new directory");

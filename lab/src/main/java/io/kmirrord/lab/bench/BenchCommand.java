@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Compares the speed of kmirrord, MirrorMaker 2 and a Kafka follower on this machine. */
+/** Compares the throughput of kmirrord, MirrorMaker 2 and a Kafka follower on this machine. */
 @Command(
         name = "bench",
         description = {
@@ -124,7 +124,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        // Before the measurement, which can replace this file.
+        // Read before the measurement, which can replace this file.
         Optional<Results> earlier = Optional.ofNullable(baseline).map(file -> read("--baseline", file));
         var results = again ? read("--json", json) : measure();
         requirePublishable(results.smoke());

@@ -8,7 +8,7 @@ import java.util.List;
 final class Benchmarks {
     private Benchmarks() {}
 
-    /** Returns them in the order in which they run. */
+    /** Returns the benchmarks in the order in which they run. */
     static List<Benchmark> all() {
         List<Benchmark> all = new ArrayList<>();
         all.add(new Throughput(Throughput.ALL, false));

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.bench;
 
-/** A topic, and the way that it is copied over. */
+/** A topic, and the network over which it is replicated. */
 record Case(Data data, int partitions, Network network) {
 
-    /** The base case on a network; other cases differ from it in one thing. */
+    /** Returns the base case on a network. Every other case differs from it in one parameter. */
     static Case base(Network network) {
         return new Case(Data.RANDOM, 4, network);
     }

@@ -30,7 +30,7 @@ final class CatchUp implements Benchmark {
             new Shape("one replica", 1, 4, 1_000, 4, 3_000, 20),
             new Shape("three replicas", 3, 6, 100, 10, 1_000, 120));
 
-    /** @param leastRecords of each p99 during catch-ups */
+    /** @param leastRecords the minimum number of records for each p99 during catch-ups */
     private record Shape(
             String text,
             int replicas,
@@ -84,7 +84,7 @@ final class CatchUp implements Benchmark {
     }
 
     private static void measure(Run run, Cleanup cleanup, Shape shape) {
-        // The second compilers of seven JVMs would keep a small machine busy for the whole run.
+        // The second JIT compilers of seven JVMs would keep a small machine busy for the whole run.
         Jvms jvms = run.results().smoke() || shape.replicas() > 1 ? Jvms.FIRST_TIER : Jvms.SMALL;
         Testbed testbed =
                 Testbed.start(Network.NEAR, 1, shape.replicas(), jvms, Map.of(), Run.folder(cleanup), cleanup);

@@ -29,7 +29,7 @@ record ClusterPair(Run run, Cleanup cleanup, Path dir) {
         this(run, run.cleanup(), dir);
     }
 
-    /** A cluster. The mirror that has it as its source, and the profile of that source, have its name. */
+    /** A cluster. The mirror that has this cluster as its source, and the profile of that source, are named after it. */
     record Side(KafkaCluster cluster, Daemons daemons, Admin admin) {
         String name() {
             return cluster.name();

@@ -4,7 +4,7 @@ package io.kmirrord.lab.bench;
 import java.time.Duration;
 import java.util.Map;
 
-/** A program that copies topics of the source. Not thread-safe. */
+/** A program that replicates topics from the source. Not thread-safe. */
 interface Copier {
     /** The broker that leads all partitions of the source. */
     String SOURCE = "source broker";
@@ -12,27 +12,27 @@ interface Copier {
     /** The process between both clusters. */
     String COPIER = "copier";
 
-    /** The broker that has the copy. */
+    /** The broker that hosts the replicated topic. */
     String DESTINATION = "destination broker";
 
-    /** Returns what people call it. */
+    /** Returns the display name. */
     String name();
 
-    /** Returns how long a copy may run before its timing starts. */
+    /** Returns how long a replication may run before its timing starts. */
     default Duration untimed() {
         return Duration.ofSeconds(4);
     }
 
-    /** Begins to copy a topic from its start; does not wait for it. */
+    /** Starts replicating a topic from its beginning, without waiting for completion. */
     void start(Topic topic);
 
-    /** Returns how much of a topic is copied, from 0 to 1; at most 0 if the copy does not exist yet. */
+    /** Returns the replicated fraction of a topic, from 0 to 1; at most 0 if the replica does not exist yet. */
     double copied(Topic topic);
 
-    /** Ends copying, and removes the copy. */
+    /** Stops replicating a topic, and removes its replica. */
     void remove(Topic topic);
 
-    /** Returns the pids of the processes that take part, by what they are. */
+    /** Returns the pids of the participating processes, by role. */
     Map<String, Long> processes();
 
     /** Returns the key in {@link #processes()} of the process with this role for a replica, counted from 1. */

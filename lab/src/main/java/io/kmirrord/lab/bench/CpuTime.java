@@ -11,7 +11,7 @@ record CpuTime(double seconds, double compilerSeconds) {
     static final String COMPILATION = "JIT, %";
     private static final double WARM_PERCENT = 5;
 
-    /** Returns what the processes spend while {@code work} runs. */
+    /** Returns the CPU time that the processes use while {@code work} runs. */
     static CpuTime of(Collection<Long> pids, Runnable work) {
         CpuTime before = total(pids);
         work.run();

@@ -23,7 +23,7 @@ enum Data {
 
     private final String text;
     private final int recordBytes;
-    /** Divides the bytes that are written, for data that takes long. */
+    /** The divisor of the bytes to write, for data that is slow to process. */
     private final int slowness;
 
     Data(String text, int recordBytes, int slowness) {
@@ -39,9 +39,9 @@ enum Data {
     /**
      * Writes records to all partitions of a topic.
      *
-     * @param client settings that lead to the source
-     * @param bytes how much at most, before compression
-     * @return how many records it wrote
+     * @param client the client settings for the source
+     * @param bytes the maximum size, before compression
+     * @return the number of records written
      */
     long write(Map<String, Object> client, String topic, int partitions, long bytes) {
         var settings = new HashMap<>(client);

@@ -117,7 +117,7 @@ record EndToEnd(List<Network> networks) implements Benchmark {
                 }
             } catch (RuntimeException e) {
                 timings.fail(e);
-                // Ends the wait for it, so that the failure is reported.
+                // Ends the wait for this consumer, so that the failure is reported.
                 reading = true;
             }
         }

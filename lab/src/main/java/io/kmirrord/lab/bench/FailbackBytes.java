@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Counts the bytes that a failback of full logs fetches from a distant cluster. Every comparison of batches is followed by up to 1 MB
- * of records there, so one that fetches more than it needs shows in the ratio. Stateless.
+ * Counts the bytes that a failback of full logs fetches from a distant cluster. Every comparison of batches is followed by up to 1 MB of
+ * records on that cluster, so one that fetches more than it needs shows in the ratio. Stateless.
  */
 final class FailbackBytes implements Benchmark {
     private static final String FETCHED = "fetched, MB";

@@ -145,7 +145,7 @@ final class FailbackTime implements Benchmark {
             return "kept at offset " + offset;
         }
 
-        /** Requires that the tails were replaced by what the active cluster has. */
+        /** Requires that the tails were replaced by the active cluster's records. */
         private void requireRecords(Side returned, int round) {
             // The first record, and one from each round.
             int records = (2 + round) * partitions.size();

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The other brokers of the source, which become replicas: Kafka's own way to copy. */
+/** The other brokers of the source, which become replicas through Kafka's own replication. */
 record Follower(Testbed testbed) implements Copier {
     static final String NAME = "Kafka follower";
 

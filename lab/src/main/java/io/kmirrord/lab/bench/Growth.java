@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import org.apache.kafka.clients.admin.NewTopic;
 
-/** Measures operations on a log and on one ten times as large, to find work that grows faster than its job. Stateless. */
+/** Measures operations on a log and on one ten times as large, to find work that grows faster than its input. Stateless. */
 final class Growth implements Benchmark {
     static final String NAME = "growth";
 

@@ -191,7 +191,7 @@ enum GrowthCase {
             Runnable check = () -> Topics.await(
                     "`check` finds no transactions",
                     () -> mirror.output("check").matches("(?s).*for a disaster: (?!.*\n  transactions).*"));
-            // The first one loads classes.
+            // The first run loads classes.
             check.run();
             Cost cost = mirror.cost(check);
             return List.of(

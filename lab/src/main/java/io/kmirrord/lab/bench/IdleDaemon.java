@@ -53,7 +53,7 @@ final class IdleDaemon implements Benchmark {
     /** Lets the work of the start end, including the first rehearsal. */
     private static final Duration SETTLING = Duration.ofSeconds(30);
 
-    /** As Linux shortens it. */
+    /** The thread name as Linux truncates it. */
     private static final String REHEARSAL_THREAD = "kmirrord-rehear";
 
     private record Size(int mirrors, int topics, int groups) {
@@ -155,7 +155,7 @@ final class IdleDaemon implements Benchmark {
         }
     }
 
-    /** It is secured, because each rehearsal repeats the TLS and SCRAM handshakes. */
+    /** The destination is secured, because each rehearsal repeats the TLS and SCRAM handshakes. */
     private static Destination destination(Path dir, Cleanup cleanup, Map<String, String> sourceProfile) {
         ClusterSecurity security =
                 new ClusterSecurity("destination", CertificateAuthority.create(dir.resolve("certificates")));

@@ -16,7 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 
-/** Prints what happens, with the time, and writes all results to a file after each measurement: a run that is ended has them. */
+/** Prints timestamped progress, and writes all results to a file after each measurement, so that an aborted run keeps them. */
 record Journal(Console console, Path file, Results results) {
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
@@ -43,9 +43,9 @@ record Journal(Console console, Path file, Results results) {
     }
 
     /**
-     * Measures something. A failure is reported with its reason, and does not end the others.
+     * Runs a measurement. A failure is reported with its reason, and does not end the other measurements.
      *
-     * @param cleanup ends the processes that are measured
+     * @param cleanup stops the measured processes
      */
     void attempt(String what, Cleanup cleanup, Runnable measurement) {
         try {

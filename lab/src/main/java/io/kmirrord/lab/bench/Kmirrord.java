@@ -16,14 +16,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A mirror, handled with the commands of an operator. */
+/** A mirror that is managed with the operator's commands. */
 record Kmirrord(Testbed testbed, String mirror) implements Copier {
     static final String NAME = "kmirrord";
 
     /** Up to eleven new JVMs compile their code on the same cores, which outlasts the default. */
     private static final String TIMEOUT = "--timeout=10m";
 
-    /** Defines a mirror for one network: daemons adapt to what they measured on the way of a mirror. */
+    /** Defines a separate mirror for each network, because daemons adapt to their measurements of a mirror's link. */
     static Kmirrord create(Testbed testbed, Network network) {
         var mirror = "bench-" + network.roundTripMs();
         testbed.daemons().profiles().write(mirror, testbed.client(network));
@@ -78,7 +78,7 @@ record Kmirrord(Testbed testbed, String mirror) implements Copier {
         mirrorctl("delete", mirror, "--yes", TIMEOUT);
     }
 
-    /** Starts mirroring, and waits until every partition does. */
+    /** Starts mirroring, and waits until every partition is mirroring. */
     void startAndWait(Topic topic) {
         mirrorctl("start", mirror, "--topics", topic.name(), TIMEOUT);
     }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 
-/** The least that a Java program needs to query a cluster, which is the unit of the commands' times. */
+/** The minimal Java program that queries a cluster. Its duration is the unit of the commands' times. */
 public final class ListTopics {
     private ListTopics() {}
 

@@ -92,7 +92,7 @@ record LogFiles(Path dir) {
                                 new EndTransactionMarker(ControlRecordType.ABORT, 0)));
     }
 
-    /** Rises, as in a real log: a truncation scans a segment from the first batch with its highest timestamp. */
+    /** Timestamps increase, as in a real log: a truncation scans a segment from the first batch with its highest timestamp. */
     private static long timeOf(int batch) {
         return NOW_MS - Duration.ofHours(1).toMillis() + batch;
     }

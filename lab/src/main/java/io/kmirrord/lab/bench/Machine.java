@@ -70,7 +70,7 @@ final class Machine {
         return idle;
     }
 
-    /** Returns processors, memory, versions, and how busy others keep it, in a line. */
+    /** Returns one line with the processors, memory, versions, and the load from other processes. */
     static String describe(boolean smoke) throws IOException {
         var memory = Long.parseLong(field("meminfo", "MemTotal").replaceAll("\\D", "")) / KIBIBYTES_OF_A_GIBIBYTE;
         return "kmirrord %s, %d × %s, %d GiB of memory, Linux %s, Java %s; %s"

@@ -16,15 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * MirrorMaker 2, a new process for each copy. A pair of clusters sees at most one copy with each alias of the source.
- */
+/** MirrorMaker 2, with a new process for each replication. A pair of clusters runs at most one replication for each source alias. */
 final class MirrorMaker implements Copier {
     static final String NAME = "MirrorMaker 2";
     static final String TUNED_NAME = NAME + ", tuned";
 
     private static final String MAIN_CLASS = "org.apache.kafka.connect.mirror.MirrorMaker";
-    /** The newest that is published. */
+    /** The latest published version. */
     private static final KafkaVersion VERSION = KafkaVersion.parse("4.3.1");
 
     private static final int HEAP_MB = 1024;

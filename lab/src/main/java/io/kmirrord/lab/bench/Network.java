@@ -2,11 +2,11 @@
 package io.kmirrord.lab.bench;
 
 /**
- * The way from the source to those who copy from it. A relay delays it, which takes processor time: speeds with a delay are compared with
- * {@link #RELAYED}.
+ * The network path from the source to the programs that replicate it. A relay adds the delay, which takes CPU time, so throughputs with a
+ * delay are compared with {@link #RELAYED}.
  *
  * @param roundTripMs 0 without a relay
- * @param tls encrypts it
+ * @param tls whether the traffic is encrypted
  */
 record Network(int roundTripMs, boolean tls) {
     static final Network NEAR = new Network(0, false);
@@ -17,7 +17,7 @@ record Network(int roundTripMs, boolean tls) {
         return roundTripMs > 0;
     }
 
-    /** Returns the same network for all that differ in their delay alone: these are measured between the same clusters. */
+    /** Returns one common value for all networks that differ only in their delay. Such networks are measured between the same clusters. */
     Network anyDelay() {
         return new Network(Math.min(roundTripMs, 1), tls);
     }

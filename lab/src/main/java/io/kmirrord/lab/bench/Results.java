@@ -10,14 +10,14 @@ import java.util.TreeMap;
 import java.util.stream.DoubleStream;
 
 /**
- * All that a run measured.
+ * All measurements of a run.
  *
  * @param machine processors and memory
- * @param date of the run
+ * @param date the date of the run
  * @param copies the warm rounds of {@link Throughput}
  * @param reads the warm rounds of {@link EndToEnd}
  * @param failures measurements that failed, each with its reason
- * @param smoke whether it had reduced sizes or did not wait for an idle machine
+ * @param smoke whether the run had reduced sizes or did not wait for an idle machine
  */
 record Results(
         String machine,
@@ -53,10 +53,10 @@ record Results(
                 .toList());
     }
 
-    /** One copy of a topic by one program. */
+    /** One replication of a topic by one program. */
     record Copy(Case of, String copier, Speed speed) {}
 
-    /** Latency of the same records for consumers: at the source, and from the copy of kmirrord. */
+    /** The latency of the same records for consumers of the source and of the mirror topic. */
     record Read(Network network, Latency source, Latency copy) {
         static final String SOURCE_P50 = "source p50, ms";
         static final String SOURCE_P99 = "source p99, ms";

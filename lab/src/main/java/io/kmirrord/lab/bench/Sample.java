@@ -7,10 +7,10 @@ import java.util.Map;
 /**
  * One measured value.
  *
- * @param benchmark its name
- * @param row of its table
- * @param quantity the head of its column, with the unit
- * @param round pairs it with the other quantities of its row
+ * @param benchmark the name of the benchmark
+ * @param row the row in the benchmark's table
+ * @param quantity the column heading, with the unit
+ * @param round pairs the value with the other quantities of its row
  * @param warm whether the JVMs had run the same work before
  */
 record Sample(String benchmark, String row, String quantity, int round, boolean warm, double value) {

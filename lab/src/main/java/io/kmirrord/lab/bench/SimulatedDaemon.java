@@ -39,7 +39,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class SimulatedDaemon implements AutoCloseable {
     static final String MIRROR = "simulated";
 
-    /** Of each partition while it is busy. */
+    /** The lag of each partition while it is busy. */
     static final int LAG = 7;
 
     private static final int HEARTBEAT_SECONDS = 5;

@@ -93,7 +93,7 @@ final class SmallBatches implements Benchmark {
             return processes.values();
         }
 
-        /** Returns the CPU microseconds per batch until the copier has every batch. */
+        /** Returns the CPU microseconds per batch until the replicating program has every batch. */
         Map<String, Double> stream(Duration duration) {
             Map<String, Double> before = Speed.Sample.beforeStart(copier).cpuSeconds();
             producer.write(PER_SECOND, duration);

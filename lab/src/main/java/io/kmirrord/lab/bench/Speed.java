@@ -10,12 +10,12 @@ import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 
 /**
- * Cost of one copy of a topic.
+ * The cost of one replication of a topic.
  *
- * @param megabytesPerSecond of the source's log
+ * @param megabytesPerSecond the throughput, in terms of the source's log
  * @param cpuSecondsPerGigabyte by process
  * @param peakMegabytes resident memory of each process
- * @param compilerPercent of the CPU time of all processes
+ * @param compilerPercent the JIT compiler's share of the CPU time of all processes
  */
 record Speed(
         double megabytesPerSecond,
@@ -52,11 +52,11 @@ record Speed(
     }
 
     /**
-     * Times a copy that was just started.
+     * Times a replication that was just started.
      *
-     * @param before taken before the start; a small topic that is complete at the first check is timed from there
-     * @param untimed how long it is not timed at most, for connecting and for the slow beginning of a new process
-     * @param longest how long it is timed at most
+     * @param before taken before the start; a small topic that is complete at the first check is timed from this sample
+     * @param untimed the longest initial period that is not timed, for connecting and for the slow startup of a new process
+     * @param longest the longest period that is timed
      */
     static Speed measure(Copier copier, Topic topic, Sample before, Duration untimed, Duration longest) {
         Topics.await(copier.name() + " copies", () -> copier.copied(topic) > 0);
@@ -91,9 +91,9 @@ record Speed(
     }
 
     /**
-     * A moment of a copy.
+     * The progress of a replication at one moment.
      *
-     * @param copied of the topic, from 0 to 1
+     * @param copied the replicated fraction of the topic, from 0 to 1
      */
     record Sample(double seconds, double copied, Map<String, Double> cpuSeconds, CpuTime total) {
 

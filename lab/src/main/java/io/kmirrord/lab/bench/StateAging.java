@@ -40,7 +40,7 @@ record StateAging(KafkaCluster cluster) {
 
     private static final Duration SYNC = Duration.ofSeconds(10);
 
-    /** The most that is not compacted: a segment of one hour, and min.compaction.lag.ms. */
+    /** The longest period that remains uncompacted: a segment of one hour, plus min.compaction.lag.ms. */
     private static final Duration UNCOMPACTED = Duration.ofMinutes(70);
 
     private static final Duration PROGRESS_RETENTION = Duration.ofHours(1);

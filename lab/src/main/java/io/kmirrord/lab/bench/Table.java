@@ -7,13 +7,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** A table in Markdown whose rows and columns stand in the order in which they were first used. Not thread-safe. */
+/** A table in Markdown whose rows and columns appear in the order in which they were first used. Not thread-safe. */
 final class Table {
     private final String corner;
     private final Set<String> columns = new LinkedHashSet<>();
     private final Map<String, Map<String, String>> rows = new LinkedHashMap<>();
 
-    /** Makes a table without rows; {@code corner} is the head of their names. */
+    /** Creates a table without rows; {@code corner} is the heading of the row names. */
     Table(String corner) {
         this.corner = corner;
     }

@@ -28,8 +28,9 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * A destination with one broker and daemon per replica, and a source that by default has one more broker. All topics are led by broker {@link #LEADER} of the
- * source; every copier, including the other source brokers, uses a listener that is behind the network to be measured.
+ * A destination with one broker and daemon per replica, and a source that by default has one more broker. All topics are led by broker
+ * {@link #LEADER} of the source; every replicating program, including the other source brokers, uses a listener that is behind the network
+ * to be measured.
  *
  * @param far settings of Kafka's clients for that listener
  * @param direct settings of a destination client, with TLS if the destination replicates over TLS
@@ -46,7 +47,9 @@ record Testbed(
         Optional<FaultLink> relay) {
     static final int LEADER = 1;
 
-    /** Under way on a connection in each direction, of the 4 MiB that net.ipv4.tcp_wmem allows by default for a round trip. */
+    /**
+     * The bytes in flight on a connection in each direction, out of the 4 MiB that net.ipv4.tcp_wmem allows by default for a round trip.
+     */
     private static final long WINDOW_BYTES = 2 << 20;
 
     private static final String LISTENER = "FAR";
@@ -225,8 +228,8 @@ record Testbed(
 
     static KafkaClusterBuilder builder(String name, Path dir, Cleanup cleanup) {
         var builder = plainBuilder(name, dir, cleanup)
-                // What was deleted is not written to the disk while the next copy is timed. With 0, a broker wakes up
-                // every millisecond.
+                // Keeps deleted data from being written to disk while the next replication is timed. With 0, a broker
+                // wakes up every millisecond.
                 .property("log.segment.delete.delay.ms", "100")
                 .property("log.initial.task.delay.ms", "100");
         JavaCommand.BOTH_COMPILERS.forEach(builder::jvmOption);

@@ -26,7 +26,7 @@ record Throughput(List<Case> cases, boolean quick) implements Benchmark {
     static final String NAME = "throughput";
     private static final Case BASE = Case.base(Network.NEAR);
 
-    /** Those that the targets of the project are about. */
+    /** The cases that the project's targets refer to. */
     static final List<Case> TARGETS = List.of(
             BASE,
             Case.base(Network.RELAYED),
@@ -34,7 +34,7 @@ record Throughput(List<Case> cases, boolean quick) implements Benchmark {
             new Case(Data.RANDOM, 1, Network.RELAYED),
             new Case(Data.RANDOM, 1, Network.FAR));
 
-    /** One thing differs from the base case at a time. */
+    /** Each case differs from the base case in one parameter. */
     static final List<Case> ALL = List.of(
             BASE,
             new Case(Data.RANDOM, 1, Network.NEAR),
@@ -147,13 +147,15 @@ record Throughput(List<Case> cases, boolean quick) implements Benchmark {
             run.record(each.text(), speed.quantities(copier.name()), round, round > 0);
         }
 
-        /** Returns the copiers of every round. */
+        /** Returns the replicating programs that are measured in every round. */
         private List<Copier> compared(Case each) {
             Copier mirror = Objects.requireNonNull(mirrors.get(each.network()));
             return each.network().relayed() ? List.of(mirror) : List.of(mirror, new Follower(testbed));
         }
 
-        /** Returns the copiers that are measured once. Over a distance, the round trip limits a follower, not the JIT compiler. */
+        /**
+         * Returns the replicating programs that are measured once. Over a distance, the round trip limits a follower, not the JIT compiler.
+         */
         private List<Copier> slow(Case each) {
             List<Copier> slow = new ArrayList<>();
             if (!quick && each.equals(Case.base(Network.FAR))) {

@@ -70,7 +70,7 @@ final class Topics implements AutoCloseable {
                                 partition.isr().size() == partition.replicas().size()));
     }
 
-    /** Removes topics by their names, and waits until they are gone. */
+    /** Deletes topics by name, and waits until the deletion is complete. */
     void delete(Predicate<String> names) {
         try {
             result(admin.deleteTopics(matching(names)).all());
@@ -87,7 +87,7 @@ final class Topics implements AutoCloseable {
         return result(admin.listTopics().names()).stream().filter(names).toList();
     }
 
-    /** Returns how many records a topic has; -1 as long as one of its partitions is not there. */
+    /** Returns the number of records in a topic, or -1 while one of its partitions does not exist. */
     long records(String name, int partitions) {
         Map<TopicPartition, OffsetSpec> ends = IntStream.range(0, partitions)
                 .mapToObj(partition -> new TopicPartition(name, partition))
@@ -118,7 +118,10 @@ final class Topics implements AutoCloseable {
                 .mapToLong(replica -> replica.getValue().size());
     }
 
-    /** Gives all partitions of a topic other replicas, once none of them is on its way: Kafka would forget to remove what came so far. */
+    /**
+     * Reassigns all partitions of a topic once no reassignment of them is in progress. Otherwise Kafka would not remove the data replicated
+     * so far.
+     */
     void move(Topic topic, List<Integer> brokers) {
         Map<TopicPartition, Optional<NewPartitionReassignment>> moves = new HashMap<>();
         for (var partition = 0; partition < topic.partitions(); partition++) {

@@ -6,14 +6,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Processor time and memory of a process; Linux only. */
+/** The CPU time and memory of a process; Linux only. */
 final class Usage {
     private static final double MEGA = 1e6;
     private static final double NANOS = 1e9;
 
     private Usage() {}
 
-    /** Returns the processor time since the process began. */
+    /** Returns the CPU time since the process started. */
     static double cpuSeconds(long pid) {
         return ProcessHandle.of(pid)
                 .flatMap(handle -> handle.info().totalCpuDuration())
@@ -21,7 +21,7 @@ final class Usage {
                 .orElseThrow(() -> new IllegalStateException("process " + pid + " has ended"));
     }
 
-    /** Has Linux count the peak memory of a process anew. */
+    /** Resets the peak memory that Linux records for a process. */
     static void forgetPeak(long pid) {
         try {
             Files.writeString(file(pid, "clear_refs"), "5");

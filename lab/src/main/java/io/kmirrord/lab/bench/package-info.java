@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Speed, cost and latency of kmirrord, MirrorMaker 2 and a Kafka follower on the same data. */
+/** Throughput, cost and latency of kmirrord, MirrorMaker 2 and a Kafka follower on the same data. */
 @NullMarked
 package io.kmirrord.lab.bench;
 

@@ -28,7 +28,7 @@ record Accounts(
         long duplicates,
         long producerPauseMs) {
     /**
-     * Counts.
+     * Counts the records by outcome.
      *
      * @param saved the values in the salvage files
      * @param replayed the values in the recovered topic

@@ -26,7 +26,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 
-/** Waits until every partition is copied to the destination with all its replicas in sync, and reports progress. Not thread-safe. */
+/** Waits until every partition is replicated to the destination with all its replicas in sync, and reports progress. Not thread-safe. */
 final class Arrival {
     private static final int ANSWER_SECONDS = 15;
     private static final long NOTE_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -50,9 +50,9 @@ final class Arrival {
     }
 
     /**
-     * Returns when all is there.
+     * Returns when replication is complete.
      *
-     * @throws CliException after {@code timeout}, or when a daemon has ended
+     * @throws CliException after {@code timeout}, or when a daemon has exited
      */
     void await(Duration timeout) {
         lastNote = System.nanoTime();

@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
-/** Compares source and destination: what consumers see, and what lies on the disks of all replicas. Not thread-safe. */
+/** Compares source and destination: the records that consumers see, and the log files of all replicas. Not thread-safe. */
 final class Comparison {
     private static final int READ_ATTEMPTS = 3;
 
@@ -96,7 +96,7 @@ final class Comparison {
             try {
                 return LogComparison.compare(read.partition(), all, EndRule.EQUAL);
             } catch (IOException e) {
-                // A cleaner or retention may take a file away while it is read.
+                // The log cleaner or retention may delete a file while it is read.
                 if (attempt == READ_ATTEMPTS) {
                     throw new CliException(
                             ExitCode.INTERNAL, "cannot read the logs of " + read.partition() + ": " + e, e);

@@ -28,7 +28,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Two clusters of real brokers: the whole workload mirrored and compared, then the {@link Story}. */
+/** Starts two clusters of real brokers, mirrors and compares the whole workload, and then runs the {@link Story}. */
 @Command(
         name = "demo",
         footer = {

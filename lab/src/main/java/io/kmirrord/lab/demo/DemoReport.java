@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Output of the demo on stdout. Immutable.
  *
- * @param equal whether everything holds on every partition
+ * @param equal whether every check passes on every partition
  * @param elapsedMs from the start of the clusters to the end of the demo
- * @param mirroredInMs from the start of the daemons until the last partition was copied
+ * @param mirroredInMs from the start of the daemons until the last partition was replicated
  * @param story null if the source cannot run the storage bridge
  */
 record DemoReport(

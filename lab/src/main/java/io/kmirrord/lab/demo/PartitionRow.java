@@ -15,9 +15,9 @@ import java.util.List;
  * @param bytesEqual whether every replica holds the batches of the source, byte for byte
  * @param records that a read_uncommitted consumer of the source sees
  * @param committedRecords that a read_committed consumer of the source sees
- * @param consumersEqual whether consumers of both isolation levels see the same at the destination, record by record, and log
- *     start, high watermark and last stable offset are those of the source
- * @param differences what differs, in words; empty if all is equal
+ * @param consumersEqual whether consumers of both isolation levels see the same on the destination, record by record, and log start, high
+ *     watermark and last stable offset are those of the source
+ * @param differences descriptions of the differences; empty if there are none
  */
 record PartitionRow(
         String topic,

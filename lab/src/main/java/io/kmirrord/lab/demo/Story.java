@@ -46,7 +46,7 @@ final class Story {
     private final Duration timeout;
     private final Set<String> acknowledged = new HashSet<>();
 
-    /** @param progress takes the output of the commands */
+    /** @param progress receives the output of the commands */
     Story(ReversibleSite clusters, Console progress, Duration timeout) {
         this.clusters = clusters;
         this.site = clusters.site();

@@ -59,7 +59,7 @@ public final class DownCommand implements Callable<Integer> {
                 .filter(process -> !living.contains(process))
                 .map(ProcessEntry::name)
                 .toList();
-        // The daemons first: a daemon without its cluster would only fill its log.
+        // Stops the daemons first: a daemon without its cluster would only fill its log.
         stop(living.stream().filter(process -> process.role().equals("daemon")).toList());
         stop(living.stream().filter(process -> !process.role().equals("daemon")).toList());
         Trees.delete(Path.of(state.socketDir()));

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param name unique in the sandbox, e.g. destination-1
  * @param cluster source or destination
  * @param role broker, controller, combined, zookeeper or daemon
- * @param node the id of the node, or of the node that a daemon stands beside
- * @param startedAt with the pid it identifies the process
- * @param address what clients connect to; null for a daemon
- * @param socket of the storage bridge in the node; null at the source
+ * @param node the id of the node, or of the node that a daemon belongs to
+ * @param startedAt together with the pid, identifies the process
+ * @param address the address that clients connect to; null for a daemon
+ * @param socket of the storage bridge in the node; null on the source
  * @param logFile standard output and error
  */
 record ProcessEntry(

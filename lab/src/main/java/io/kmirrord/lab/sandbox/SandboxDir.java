@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 /** The {@code --dir} option and the files below it. Filled by the command line's parser. */
 final class SandboxDir {
     private static final String STATE = "sandbox.json";
-    /** Everything that {@code up} puts there: nothing else is ever removed. */
+    /** Everything that {@code up} creates in the directory. Nothing else is ever removed. */
     private static final List<String> OWN = List.of("source", "destination", "daemons", "security", "sockets", STATE);
 
     @Option(
@@ -44,7 +44,7 @@ final class SandboxDir {
                 .resolve(Path.of("kmirrord", "sandbox"));
     }
 
-    /** Empty if no sandbox was left here. */
+    /** Returns empty if the directory contains no sandbox. */
     Optional<SandboxState> read() {
         var file = path().resolve(STATE);
         if (!Files.exists(file)) {
@@ -68,7 +68,7 @@ final class SandboxDir {
         }
     }
 
-    /** {@link #read()} where there must be one. */
+    /** Like {@link #read()}, but requires that a sandbox exists. */
     SandboxState require() {
         return read().orElseThrow(() -> new CliException(
                 ExitCode.REFUSED,
@@ -76,7 +76,7 @@ final class SandboxDir {
                         + ": start one with 'mirrorctl sandbox up', or specify its directory with --dir"));
     }
 
-    /** Refuses a folder with files of somebody else in it. */
+    /** Rejects a directory that contains unrelated files. */
     void requireEmpty() {
         if (!Files.exists(path())) {
             return;
@@ -103,7 +103,7 @@ final class SandboxDir {
         }
     }
 
-    /** Removes what {@code up} made here, and the folder if nothing else is in it. */
+    /** Removes the files that {@code up} created, and the directory if it is then empty. */
     void clear() {
         OWN.forEach(name -> Trees.delete(path().resolve(name)));
         try (var rest = Files.list(path())) {

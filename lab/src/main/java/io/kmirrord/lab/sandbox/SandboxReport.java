@@ -17,7 +17,7 @@ record SandboxReport(
         List<ProcessStatus> processes,
         List<SiteSecurity.ClientFile> clients) {
 
-    /** A process, and whether it lives. */
+    /** A process, and whether it is running. */
     record ProcessStatus(
             String name,
             String cluster,
@@ -42,7 +42,7 @@ record SandboxReport(
         }
     }
 
-    /** Looks at each process. */
+    /** Checks each process. */
     static SandboxReport of(SandboxState state) {
         return new SandboxReport(
                 state.dir(),

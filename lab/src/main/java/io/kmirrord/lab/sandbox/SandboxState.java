@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param format of the file, now 1
  * @param topics that the daemons mirror
  * @param processes in the order in which they were started
- * @param clients files to log in with; null without security
+ * @param clients the client files with credentials; null without security
  */
 record SandboxState(
         int format,
@@ -37,7 +37,7 @@ record SandboxState(
         clients = clients == null ? null : List.copyOf(clients);
     }
 
-    /** Before anything else runs: it marks the folder. To stop {@code up} is to stop the sandbox. */
+    /** Returns the state that marks the directory before anything else runs. In this state, stopping {@code up} stops the sandbox. */
     static SandboxState starting(Path dir, SiteSpec spec, List<String> topics, ProcessEntry up) {
         return new SandboxState(
                 FORMAT,

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Shows what runs. */
+/** Shows which processes are running. */
 @Command(
         name = "status",
         footer = {"", "Examples:", "  # Read the bootstrap servers in a script", "  mirrorctl sandbox status -o json"},

@@ -79,7 +79,7 @@ public final class UpCommand implements Callable<Integer> {
         var names = topicNames();
         refuseIfRunning();
         dir.requireEmpty();
-        // Whatever happens now, the next 'up' or 'down' knows that the folders are a sandbox's own.
+        // Whatever happens from here on, the next 'up' or 'down' knows that the directories belong to a sandbox.
         dir.write(SandboxState.starting(dir.path(), spec, names, ProcessEntry.starter()));
         try (var cleanup = new Cleanup()) {
             try {
@@ -116,7 +116,7 @@ public final class UpCommand implements Callable<Integer> {
         return List.copyOf(new LinkedHashSet<>(topics));
     }
 
-    /** Also clears what a sandbox that died has left. */
+    /** Also removes the files of a sandbox that has died. */
     private void refuseIfRunning() {
         var state = dir.read();
         if (state.isEmpty()) {

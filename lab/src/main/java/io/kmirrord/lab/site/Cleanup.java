@@ -10,12 +10,12 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Removes processes and folders when the command ends, however it ends: processes first, newest first, then folders. {@link #close()}
- * runs at the end of the command or, on Ctrl-C and SIGTERM, in a shutdown hook. (After a SIGKILL the processes end by themselves; folders
- * stay.) Thread-safe.
+ * Removes processes and folders when the command ends, however it ends: processes first, newest first, then folders. {@link #close()} runs
+ * at the end of the command or, on Ctrl-C and SIGTERM, in a shutdown hook. (After a SIGKILL the processes exit automatically, but the
+ * folders remain.) Thread-safe.
  */
 public final class Cleanup implements AutoCloseable {
-    /** 128 + SIGINT, as shells have it. */
+    /** 128 + SIGINT, the shell convention. */
     private static final int INTERRUPTED = 130;
 
     private final Deque<AutoCloseable> processes = new ArrayDeque<>();
@@ -27,22 +27,22 @@ public final class Cleanup implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /** Closed at the end. */
+    /** Registers a process to be closed at the end. */
     public synchronized void process(AutoCloseable running) {
         processes.push(running);
     }
 
-    /** Removed at the end. */
+    /** Registers a folder to be removed at the end. */
     public synchronized void folder(Path folder) {
         folders.add(folder);
     }
 
-    /** Returns the exception to throw for {@code failure}: processes vanish while others wait for them once the JVM shuts down. */
+    /** Returns the exception to throw for {@code failure}. During JVM shutdown, processes disappear while they are being waited for. */
     public RuntimeException explain(RuntimeException failure) {
         return ending ? new CliException(INTERRUPTED, "interrupted") : failure;
     }
 
-    /** No longer removed at the end, unless the JVM is shutting down. */
+    /** Excludes a folder from removal at the end, unless the JVM is shutting down. */
     public synchronized void keep(Path folder) {
         if (ending) {
             return;
@@ -50,7 +50,7 @@ public final class Cleanup implements AutoCloseable {
         folders.remove(folder);
     }
 
-    /** Nothing is closed or removed any more: all of it is meant to stay. */
+    /** Cancels the cleanup, so that all processes and folders remain. */
     public synchronized void leaveAll() {
         processes.clear();
         folders.clear();

@@ -111,7 +111,7 @@ public final class ReversibleSite {
     /**
      * Runs mirrorctl with the named clusters {@code source} and {@code destination}.
      *
-     * @param line arguments, separated by blanks
+     * @param line arguments, separated by spaces
      * @throws CliException if it does not succeed
      */
     public void run(Console console, String line) {

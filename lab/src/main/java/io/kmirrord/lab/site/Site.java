@@ -56,11 +56,11 @@ public final class Site {
     }
 
     /**
-     * Starts both clusters side by side and returns once they serve. No daemon runs yet.
+     * Starts both clusters in parallel and returns once they serve requests. No daemon runs yet.
      *
-     * @param topics beginnings of the names of topics that users may use, in secured clusters
+     * @param topics the prefixes of the topics that users may use, in secured clusters
      * @param cleanup closes everything at the end
-     * @param progress takes lines about what is going on
+     * @param progress receives progress messages
      */
     public static Site start(
             SiteSpec spec, Collection<String> topics, Path dir, Cleanup cleanup, Consumer<String> progress) {
@@ -137,11 +137,11 @@ public final class Site {
     }
 
     /**
-     * Starts a daemon beside each broker of the destination, defines the mirror and starts its topics with the verbs that an
-     * operator uses, and returns when every partition is copied from.
+     * Starts a daemon beside each destination broker, defines the mirror and starts its topics with the operator's commands, and returns
+     * when every partition is being replicated.
      *
-     * @param console takes their output, all of it as progress
-     * @throws CliException if a verb does not succeed
+     * @param console receives all output of the commands as progress
+     * @throws CliException if a command does not succeed
      */
     public void mirror(List<String> topics, Duration timeout, Console console) {
         daemons = Optional.of(startDaemons(destination, bridges, "daemons"));
@@ -189,7 +189,7 @@ public final class Site {
         return security.map(users -> users.application(cluster)).orElseGet(cluster::client);
     }
 
-    /** Files to log in with; none without security. */
+    /** Returns the client files with credentials; none without security. */
     public List<SiteSecurity.ClientFile> clientFiles() {
         return security.map(SiteSecurity::files).orElse(List.of());
     }
@@ -206,7 +206,7 @@ public final class Site {
         return bridges;
     }
 
-    /** By id of the broker that each stands beside; empty before {@link #mirror}. */
+    /** Returns the daemons by broker id; empty before {@link #mirror}. */
     public Map<Integer, DaemonProcess> daemons() {
         return daemons.map(Daemons::byNode).orElse(Map.of());
     }

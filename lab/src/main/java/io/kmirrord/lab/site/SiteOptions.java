@@ -4,7 +4,7 @@ package io.kmirrord.lab.site;
 import io.kmirrord.testkit.cluster.Versions;
 import picocli.CommandLine.Option;
 
-/** The options that shape both clusters. Filled by the command line's parser. */
+/** The options that configure both clusters. Filled by the command-line parser. */
 public final class SiteOptions {
     @Option(
             names = "--source-brokers",
@@ -43,7 +43,7 @@ public final class SiteOptions {
                     "Enable TLS, authentication and ACLs in both clusters, with the permissions in docs/deploy/security.md.")
     private boolean secured;
 
-    /** The checked values. */
+    /** Returns the validated values. */
     public SiteSpec spec() {
         return SiteSpec.of(
                 sourceVersion, sourceBrokers, destinationVersion, destinationBrokers, dedicatedControllers, secured);

@@ -22,8 +22,8 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
- * Certificates, users and rights of both clusters: daemons, an operator, a viewer and an application, each with the rights that the
- * security guide gives it and no others. Passwords lie below one folder, in files that only this user can read.
+ * The certificates, users and permissions of both clusters. Daemons, an operator, a viewer and an application each have exactly the
+ * permissions that the security guide gives them. Passwords are stored under one folder, in files that only the current user can read.
  */
 public final class SiteSecurity {
     private static final String DAEMONS = "kmirrord";
@@ -46,15 +46,15 @@ public final class SiteSecurity {
     private final List<ClientFile> files = new ArrayList<>();
 
     /**
-     * Properties of Kafka's clients that log in as one user.
+     * The Kafka client properties that authenticate as one user.
      *
      * @param cluster source or destination
-     * @param use what the user may do, for people
+     * @param use a human-readable description of what the user may do
      */
     public record ClientFile(String user, String cluster, String file, String use) {}
 
     /**
-     * @param dir folder of certificates and passwords, made here
+     * @param dir folder of certificates and passwords, which this constructor creates
      * @param reversible whether each cluster also gets the other's users, with the same passwords
      */
     SiteSecurity(Path dir, boolean reversible) {
@@ -74,9 +74,9 @@ public final class SiteSecurity {
     }
 
     /**
-     * Lets users in, once both clusters run.
+     * Grants the users access once both clusters are running.
      *
-     * @param topics beginnings of the names of topics that they may use
+     * @param topics the prefixes of the topics that the users may use
      */
     void admit(KafkaCluster from, KafkaCluster to, Collection<String> topics) {
         var atSource = new ArrayList<>(rights("source-rights.txt", topics));
@@ -132,7 +132,7 @@ public final class SiteSecurity {
                 .toList();
     }
 
-    /** The application creates its topics at the source, and does with them what it wants. */
+    /** The application creates its topics on the source, and has full control of them. */
     private static List<AclBinding> owner(Collection<String> topics) {
         var everything = new AccessControlEntry("User:" + APPLICATION, "*", AclOperation.ALL, AclPermissionType.ALLOW);
         var resources = new ArrayList<ResourcePattern>();
@@ -169,7 +169,7 @@ public final class SiteSecurity {
         return properties;
     }
 
-    /** Settings of every daemon by which it logs in to both clusters. */
+    /** Returns the settings with which every daemon authenticates to both clusters. */
     Map<String, String> daemons() {
         var settings = new HashMap<String, String>();
         destination.client(DAEMONS).forEach((key, value) -> settings.put("kafka." + key, value));

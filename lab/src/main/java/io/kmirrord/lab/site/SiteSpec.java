@@ -8,10 +8,10 @@ import io.kmirrord.testkit.cluster.Versions;
 import java.util.stream.Collectors;
 
 /**
- * The shape of both clusters. Immutable.
+ * The layout of both clusters. Immutable.
  *
- * @param dedicatedControllers of the destination; 0 for combined nodes
- * @param secured whether everybody has to log in, over TLS
+ * @param dedicatedControllers the number on the destination; 0 for combined nodes
+ * @param secured whether all clients must authenticate, over TLS
  */
 public record SiteSpec(
         KafkaVersion sourceVersion,
@@ -25,7 +25,7 @@ public record SiteSpec(
     private static final KafkaVersion OLDEST_SOURCE = new KafkaVersion(2, 1, 0);
 
     /**
-     * Checks what the options say.
+     * Validates the options.
      *
      * @throws CliException if a value is not accepted
      */

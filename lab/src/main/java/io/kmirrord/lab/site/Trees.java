@@ -7,11 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 
-/** Folders with what is in them. */
+/** Operations on directory trees. */
 public final class Trees {
     private Trees() {}
 
-    /** Removes a folder or file; nothing happens if it is not there. Symbolic links are removed, not followed. */
+    /** Removes a folder or file; nothing happens if it does not exist. Symbolic links are removed, not followed. */
     public static void delete(Path tree) {
         if (!Files.exists(tree)) {
             return;

@@ -67,7 +67,7 @@ final class ReportTest {
     }
 
     @Test
-    void tablesShowTheSpreadAndLeaveOutWhatWasNotMeasured() {
+    void tablesShowTheSpreadAndOmitMissingMeasurements() {
         assertThat(new Report(RESULTS).tables())
                 .contains("| 1 KB random, 4 partitions, 0 ms, warm | 120 (100–300, n=3) | 85 (50–120, n=2) |  |  |")
                 .contains("| 1 KB random, 4 partitions, 100 ms, warm | 90 (n=1) |  |")

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class SpeedTest {
     private static final Topic TOPIC = new Topic("small", 1, 1_000, 1_000_000);
 
-    /** Has copied everything whenever it is checked. */
+    /** Reports a complete replication at every check. */
     private static final class Instantaneous implements Copier {
         @Override
         public String name() {

@@ -33,7 +33,7 @@ final class DemoReportTest {
     }
 
     @Test
-    void allEqualIsSaidOnce() throws Exception {
+    void equalityOfAllPartitionsIsReportedOnce() throws Exception {
         var report = report(EQUAL);
         assertThat(report.equal()).isTrue();
         Golden.check("demo-equal.txt", report.print(OutputFormat.TABLE));
@@ -47,7 +47,7 @@ final class DemoReportTest {
     }
 
     @Test
-    void theJsonHoldsTheSame() throws Exception {
+    void theJsonHasTheSameContent() throws Exception {
         Golden.check("demo-different.json", report(EQUAL, DIFFERENT).print(OutputFormat.JSON));
     }
 
@@ -65,7 +65,7 @@ final class DemoReportTest {
     }
 
     @Test
-    void nothingComparedIsNotEqual() {
+    void anEmptyComparisonIsNotEqual() {
         assertThat(report().equal()).isFalse();
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** status and down on recorded processes that are no brokers. */
+/** Runs status and down on recorded processes that are not brokers. */
 final class SandboxTest {
     @TempDir
     Path dir;
@@ -70,7 +70,7 @@ final class SandboxTest {
     }
 
     @Test
-    void statusTellsTheDeadFromTheLiving() throws Exception {
+    void statusDistinguishesDeadFromRunningProcesses() throws Exception {
         var console = new Capture();
         assertThat(console.run("sandbox", "status", "--dir", dir.toString(), "-o", "json"))
                 .isEqualTo(ExitCode.PARTIAL);
@@ -93,7 +93,7 @@ final class SandboxTest {
     }
 
     @Test
-    void downStopsWhatUpStartedAndNoProcessThatTookOverAPid() throws Exception {
+    void downStopsOnlyItsOwnProcessesEvenIfAPidWasReused() throws Exception {
         var foreign = Files.createFile(dir.resolve("my-own-file"));
         var console = new Capture();
         assertThat(console.run("sandbox", "down", "--dir", dir.toString(), "-o", "json"))
@@ -109,7 +109,7 @@ final class SandboxTest {
     }
 
     @Test
-    void upIsRefusedWhileOneRuns() {
+    void upIsRejectedWhileASandboxIsRunning() {
         var console = new Capture();
         assertThat(console.run("sandbox", "up", "--dir", dir.toString())).isEqualTo(ExitCode.REFUSED);
         assertThat(console.err()).contains("source-1").contains("sandbox down");
@@ -127,7 +127,7 @@ final class SandboxTest {
     }
 
     @Test
-    void whatAnUpThatDiedHasLeftIsSeenAndCleared() {
+    void theRemainsOfACrashedUpAreDetectedAndCleared() {
         var half = new SandboxDir(dir.resolve("half"));
         var spec = SiteSpec.of("4.4.0", 1, "4.4.0", 1, 0, false);
         var up = entry("mirrorctl", "starter", stranger, "2020-01-01T00:00:00Z");
