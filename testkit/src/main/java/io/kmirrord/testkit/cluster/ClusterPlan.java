@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The shape of a cluster. Immutable.
+ * The layout of a cluster. Immutable.
  *
- * @param name how messages and folders call it
- * @param clusterId the id of a KRaft cluster (on ZooKeeper the brokers draw their own)
- * @param metadataVersion what storage is formatted with, e.g. "4.0-IV0"; empty for the newest of the version
- * @param javaHome the JDK of the nodes; empty for the one of this JVM
- * @param client security settings of Kafka's clients for the client listener; empty for plain text
+ * @param name its name in messages and folders
+ * @param clusterId the id of a KRaft cluster (on ZooKeeper the brokers generate their own)
+ * @param metadataVersion the version that storage is formatted with, e.g. "4.0-IV0"; empty for the newest of the Kafka version
+ * @param javaHome the JDK of the nodes; empty for that of this JVM
+ * @param client security settings of Kafka's clients for the client listener; empty for plaintext
  */
 record ClusterPlan(
         String name,
@@ -50,7 +50,7 @@ record ClusterPlan(
         return roles;
     }
 
-    /** Gives each role an id, a folder and, from {@code ports} (two per node), what it listens on. */
+    /** Gives each role an id, a folder and its listener ports from {@code ports} (two per node). */
     static List<NodePlan> nodes(Path dir, List<NodeRole> roles, int logDirs, List<Integer> ports) {
         var nodes = new ArrayList<NodePlan>();
         var broker = 1;

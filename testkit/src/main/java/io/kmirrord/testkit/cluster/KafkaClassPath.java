@@ -37,8 +37,8 @@ public final class KafkaClassPath {
     }
 
     /**
-     * Kafka's remote storage in a folder, which it has for its own tests: the one jar for
-     * {@code remote.log.storage.manager.class.path}. Not published for every version.
+     * Returns Kafka's folder-based remote storage for tests, as the single jar for {@code remote.log.storage.manager.class.path}. Not
+     * published for every version.
      */
     public static Path localTieredStorage(KafkaVersion version) {
         return cached("tiered-" + version, List.of("org.apache.kafka:kafka-storage:jar:test:" + version)).stream()

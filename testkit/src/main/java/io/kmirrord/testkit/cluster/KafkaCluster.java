@@ -21,8 +21,8 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 /**
  * A running cluster of real Kafka processes on 127.0.0.1. It dies with this JVM unless {@link #leave()} was called. Thread-safe.
  *
- * <p>Destinations are the lines of {@link Versions#DESTINATIONS}; sources also {@link Versions#OLD_SOURCES}. Before 3.3 the brokers run
- * on a ZooKeeper process.
+ * <p>Destinations are the Kafka versions in {@link Versions#DESTINATIONS}; sources can also be {@link Versions#OLD_SOURCES}. Before 3.3 the
+ * brokers run on a ZooKeeper process.
  */
 public final class KafkaCluster implements AutoCloseable {
     private final Duration startTimeout;
@@ -31,7 +31,7 @@ public final class KafkaCluster implements AutoCloseable {
     private final Map<Integer, KafkaNode> nodes = new TreeMap<>();
     private ClusterPlan plan;
 
-    /** Makes the options a node of this cluster starts with. */
+    /** Creates the options with which a node of this cluster starts. */
     interface OptionsFactory {
         NodeOptions options(NodePlan node);
     }
@@ -89,7 +89,7 @@ public final class KafkaCluster implements AutoCloseable {
         return node;
     }
 
-    /** Properties of Kafka's clients that lead here: addresses, and the security settings of the launcher. */
+    /** Returns the Kafka client properties for this cluster: addresses, and the security settings of the launcher. */
     public Map<String, Object> client() {
         var properties = new HashMap<String, Object>(plan().client());
         properties.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers());
@@ -107,8 +107,8 @@ public final class KafkaCluster implements AutoCloseable {
     }
 
     /**
-     * Starts one more broker, with the next free id, and waits until it serves. {@code change} adjusts its options, e.g. takes the agent
-     * away.
+     * Starts one more broker, with the next free id, and waits until it serves requests. {@code change} adjusts its options, e.g. removes
+     * the agent.
      */
     public KafkaNode addBroker(Consumer<NodeOptions> change) {
         KafkaNode node;
@@ -123,11 +123,12 @@ public final class KafkaCluster implements AutoCloseable {
         return node.start();
     }
 
-    /** Launches every node that does not run, in parallel, and waits until the whole cluster serves. */
+    /** Launches every stopped node in parallel, and waits until the whole cluster serves requests. */
     public void startAll() {
         nodes().stream().filter(node -> node.role() == NodeRole.ZOOKEEPER).forEach(KafkaNode::start);
         if (version().needsZooKeeper()) {
-            // Brokers that were killed give up while their last registration stands: one by one they are tried again.
+            // A broker that was killed exits while its previous registration is still active, so each broker is retried
+            // individually.
             brokers().parallelStream().forEach(KafkaNode::start);
         }
         nodes().forEach(KafkaNode::launch);
@@ -171,14 +172,14 @@ public final class KafkaCluster implements AutoCloseable {
         }
     }
 
-    /** From now on all running nodes outlive this JVM. */
+    /** Lets all running nodes outlive this JVM. */
     public void leave() {
         nodes().stream()
                 .filter(KafkaNode::isAlive)
                 .forEach(node -> node.process().leave());
     }
 
-    /** SIGTERM to brokers, then controllers, then ZooKeeper, waiting for each group. */
+    /** Sends SIGTERM to brokers, then controllers, then ZooKeeper, waiting for each group. */
     public void stopAll() {
         var running = nodes().stream().filter(KafkaNode::isAlive).toList();
         for (var role : List.of(NodeRole.BROKER, NodeRole.COMBINED, NodeRole.CONTROLLER, NodeRole.ZOOKEEPER)) {
@@ -186,7 +187,7 @@ public final class KafkaCluster implements AutoCloseable {
         }
     }
 
-    /** SIGKILL to all nodes; files stay. Idempotent. */
+    /** Sends SIGKILL to all nodes and keeps their files. Idempotent. */
     @Override
     public void close() {
         var running = nodes().stream().filter(KafkaNode::isAlive).toList();

@@ -58,7 +58,7 @@ public final class KafkaClusterBuilder {
         return this;
     }
 
-    /** Number of controllers that are no brokers, ids from 101; default 0. */
+    /** Number of controllers that are not brokers, ids from 101; default 0. */
     public KafkaClusterBuilder dedicatedControllers(int value) {
         dedicatedControllers = atLeast(0, value, "dedicatedControllers");
         return this;
@@ -87,7 +87,7 @@ public final class KafkaClusterBuilder {
         return this;
     }
 
-    /** A line of {@code server.properties} of each node. */
+    /** Sets a property in {@code server.properties} of each node. */
     public KafkaClusterBuilder property(String key, String value) {
         return eachNode((node, options) -> options.property(key, value));
     }
@@ -118,7 +118,7 @@ public final class KafkaClusterBuilder {
         });
     }
 
-    /** Adjusts the options of one node, also of one added later. */
+    /** Adjusts the options of one node, including a node that is added later. */
     public KafkaClusterBuilder node(int id, Consumer<NodeOptions> change) {
         return eachNode((node, options) -> {
             if (node.id() == id) {
@@ -158,9 +158,9 @@ public final class KafkaClusterBuilder {
     }
 
     /**
-     * Starts the cluster and returns once it serves.
+     * Starts the cluster and returns once it serves requests.
      *
-     * @throws ClusterStartException if it does not; its processes are gone then and its folder is kept
+     * @throws ClusterStartException if it does not start; its processes are then terminated and its folder is kept
      */
     public KafkaCluster start() {
         if (version.needsZooKeeper() && dedicatedControllers > 0) {

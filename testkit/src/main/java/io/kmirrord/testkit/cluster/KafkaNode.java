@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One process of a cluster: it can die and be started again with the same data, ports and log file. Thread-safe. */
+/** One process of a cluster. It can be killed and restarted with the same data, ports and log file. Thread-safe. */
 public final class KafkaNode {
     private static final Duration STOP_GRACE = Duration.ofMinutes(1);
     private static final int TAIL_LINES = 40;
@@ -42,7 +42,7 @@ public final class KafkaNode {
         return plan;
     }
 
-    /** Host and port of the client listener (of a dedicated controller: of its own listener). */
+    /** Returns the host and port of the client listener, or of the controller listener for a dedicated controller. */
     public String address() {
         return plan.address();
     }
@@ -76,33 +76,33 @@ public final class KafkaNode {
         return process != null && process.isAlive();
     }
 
-    /** Changes what the next start uses: properties, agent, version. */
+    /** Changes the properties, agent or version for the next start. */
     public synchronized KafkaNode reconfigure(Consumer<NodeOptions> change) {
         change.accept(options);
         return this;
     }
 
-    /** SIGKILL. */
+    /** Sends SIGKILL. */
     public void kill() {
         process().kill();
     }
 
-    /** SIGSTOP. */
+    /** Sends SIGSTOP. */
     public void pause() {
         process().pause();
     }
 
-    /** SIGCONT. */
+    /** Sends SIGCONT. */
     public void resume() {
         process().resume();
     }
 
-    /** SIGTERM and, if that takes more than a minute, SIGKILL. Returns whether SIGTERM was enough. */
+    /** Sends SIGTERM and, if that takes more than a minute, SIGKILL. Returns whether SIGTERM was enough. */
     public boolean stop() {
         return process().stop(STOP_GRACE);
     }
 
-    /** Starts the process without waiting for it to serve. Does nothing if it runs. */
+    /** Starts the process without waiting for it to serve requests. Does nothing if it is running. */
     public synchronized void launch() {
         if (isAlive()) {
             return;
@@ -114,7 +114,7 @@ public final class KafkaNode {
         process = SupervisedProcess.start(NodeCommand.prepare(plans, plan, options));
     }
 
-    /** Starts the process and waits until it serves: a broker until it sees itself unfenced. */
+    /** Starts the process and waits until it serves requests. A broker does so once it sees itself as unfenced. */
     public KafkaNode start() {
         var deadline = System.nanoTime() + startTimeout.toNanos();
         while (true) {
@@ -130,12 +130,12 @@ public final class KafkaNode {
         }
     }
 
-    /** On ZooKeeper the registration of a killed broker stays until its session expires, and its successor gives up on it. */
+    /** On ZooKeeper, the registration of a killed broker remains until its session expires, which makes the restarted broker exit. */
     private boolean predecessorIsRegistered() {
         return options.version().needsZooKeeper() && logTail(TAIL_LINES * 3).contains("NodeExists");
     }
 
-    /** Stops (SIGTERM) if it runs, and starts. */
+    /** Stops the process with SIGTERM if it is running, and starts it again. */
     public KafkaNode restart() {
         if (isAlive()) {
             stop();

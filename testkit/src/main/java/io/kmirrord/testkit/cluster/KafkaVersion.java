@@ -6,9 +6,9 @@ import java.util.stream.Collectors;
 
 /** A released version of Kafka, compared number by number. Immutable. */
 public record KafkaVersion(int major, int minor, int patch) implements Comparable<KafkaVersion> {
-    /** The first line without ZooKeeper, and with log4j 2. */
+    /** The first version without ZooKeeper, and with log4j 2. */
     private static final KafkaVersion V4 = new KafkaVersion(4, 0, 0);
-    /** The first line whose KRaft mode is meant for production and reads bootstrap.checkpoint. */
+    /** The first version whose KRaft mode is meant for production and reads bootstrap.checkpoint. */
     private static final KafkaVersion KRAFT = new KafkaVersion(3, 3, 0);
 
     private static final KafkaVersion SCALA_213 = new KafkaVersion(2, 4, 0);
@@ -33,7 +33,7 @@ public record KafkaVersion(int major, int minor, int patch) implements Comparabl
                 + Versions.DESTINATIONS.stream().map(KafkaVersion::toString).collect(Collectors.joining(", "));
     }
 
-    /** Returns whether clusters of this version run on ZooKeeper here: all before 3.3. */
+    /** Returns whether the testkit runs clusters of this version on ZooKeeper, which it does before 3.3. */
     public boolean needsZooKeeper() {
         return compareTo(KRAFT) < 0;
     }
@@ -42,12 +42,12 @@ public record KafkaVersion(int major, int minor, int patch) implements Comparabl
         return compareTo(V4) >= 0;
     }
 
-    /** Returns whether its own ZooKeeper is too old for the JDKs that run here: all before 2.4. */
+    /** Returns whether this version's own ZooKeeper is too old for the JDKs that the tests use, which is the case before 2.4. */
     boolean bringsZooKeeper34() {
         return compareTo(ZOOKEEPER_35) < 0;
     }
 
-    /** The Scala line of the kafka artifact: 2.13 where it exists. */
+    /** The Scala version of the kafka artifact: 2.13 where it exists. */
     String scala() {
         return compareTo(SCALA_213) >= 0 ? "2.13" : "2.12";
     }

@@ -19,8 +19,8 @@ final class MavenClassPath {
     private MavenClassPath() {}
 
     /**
-     * The jars of {@code coordinates} (group:artifact:version, the first one wins a conflict) and of what they need at run time,
-     * downloading what is missing.
+     * Returns the jars of {@code coordinates} (group:artifact:version; the first one wins a conflict) and of their run-time dependencies.
+     * Downloads missing jars.
      */
     static List<Path> resolve(List<String> coordinates) {
         try (Context context = Runtimes.INSTANCE

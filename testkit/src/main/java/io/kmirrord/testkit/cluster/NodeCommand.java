@@ -12,9 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes the files a node is started with and makes its command. */
+/** Writes the files that a node starts with, and builds its command. */
 final class NodeCommand {
-    /** Short starts on few cores matter more here than the last third of throughput. */
+    /** A fast startup on few cores matters more in tests than the last third of throughput. */
     private static final List<String> JVM_OPTIONS = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
@@ -50,7 +50,8 @@ final class NodeCommand {
                     .ifPresent(agent ->
                             command.agent(agent.jar(), agent.arguments().apply(node)));
             cluster.javaHome().ifPresent(command::javaHome);
-            // Other versions and JDKs start too seldom to pay for an archive. Its classes would precede a patch.
+            // Other versions and JDKs start too rarely to justify an archive. Archived classes would also take
+            // precedence over a patch.
             if (options.version().equals(Versions.DEFAULT)
                     && cluster.javaHome().isEmpty()
                     && options.patches().isEmpty()) {

@@ -26,7 +26,7 @@ public final class NodeOptions {
         this.version = version;
     }
 
-    /** A line of {@code server.properties}; replaces the launcher's own. */
+    /** Sets a property in {@code server.properties}, overriding the launcher's value. */
     public NodeOptions property(String key, String value) {
         properties.put(key, value);
         return this;
@@ -55,7 +55,7 @@ public final class NodeOptions {
         return this;
     }
 
-    /** A Java agent, handed over in {@code JDK_JAVA_OPTIONS}. */
+    /** A Java agent, passed in {@code JDK_JAVA_OPTIONS}. */
     public NodeOptions agent(Path jar, Function<NodePlan, String> arguments) {
         agent = Optional.of(new Agent(jar, arguments));
         return this;
@@ -66,7 +66,7 @@ public final class NodeOptions {
         return this;
     }
 
-    /** Another Kafka version than the cluster's: an upgrade when the node has data already. */
+    /** Sets a Kafka version other than the cluster's. This is an upgrade if the node already has data. */
     public NodeOptions version(KafkaVersion other) {
         version = other;
         return this;

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The place of one node: decided before it is started and the same after each restart. Immutable.
+ * The id, folder and ports of one node, which are chosen before its start and kept across restarts. Immutable.
  *
  * @param id node id; brokers count from 1, dedicated controllers from 101, a ZooKeeper is 201
- * @param dir folder of everything this node has: configuration, log file, data
+ * @param dir the folder of all files of this node: configuration, log file, data
  * @param logDirCount number of log.dirs
  * @param port of the client listener (of a ZooKeeper: of its clients); 0 on a dedicated controller
  * @param controllerPort of the controller listener; 0 where there is none

@@ -15,7 +15,7 @@ import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.Node;
 
 /**
- * Questions to running nodes. A node that does not answer in time is not ready; nothing here throws for it.
+ * Queries the readiness of running nodes. A node that does not respond in time is not ready, and no method throws in that case.
  *
  * @param client security settings of Kafka's clients
  */

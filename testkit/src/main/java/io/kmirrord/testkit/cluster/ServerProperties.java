@@ -102,7 +102,7 @@ final class ServerProperties {
         properties.put("num.network.threads", "2");
         properties.put("num.io.threads", "4");
         properties.put("background.threads", "4");
-        // The default of 128 MiB is touched at once and does not fit a small heap.
+        // The default of 128 MiB is allocated immediately and does not fit a small heap.
         properties.put("log.cleaner.dedupe.buffer.size", "4194304");
         return properties;
     }

@@ -18,9 +18,9 @@ import java.util.Map;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Formats the storage of KRaft nodes. What kafka-storage writes is, with a static quorum, the same for every controller but for the ids
- * in meta.properties, so the tool runs once per version and metadata version and its bootstrap snapshot is kept in the cache folder: this
- * saves a JVM per node and start. Nodes that are brokers alone need meta.properties only.
+ * Formats the storage of KRaft nodes. With a static quorum, the output of kafka-storage is the same for every controller, except for the
+ * ids in meta.properties. The tool therefore runs once per Kafka version and metadata version, and its bootstrap snapshot is kept in the
+ * cache folder, which saves one JVM per node and start. Broker-only nodes need only meta.properties.
  */
 final class StorageFormat {
     private static final Duration TOOL_TIMEOUT = Duration.ofMinutes(2);
@@ -50,7 +50,7 @@ final class StorageFormat {
         }
     }
 
-    /** The whole of a {@code meta.properties}; versions before 3.7 ignore the directory id. */
+    /** Returns the content of a {@code meta.properties}; versions before 3.7 ignore the directory id. */
     static String metaProperties(String clusterId, int nodeId, Uuid directoryId) {
         return "version=1\ncluster.id=" + clusterId + "\nnode.id=" + nodeId + "\ndirectory.id=" + directoryId + "\n";
     }
@@ -63,7 +63,7 @@ final class StorageFormat {
         }
     }
 
-    /** Path below the log dir, and content. */
+    /** Returns the content of the bootstrap snapshot, by its path below the log dir. */
     private static synchronized Map<String, byte[]> bootstrapSnapshot(ClusterPlan cluster) throws IOException {
         var cache = CacheDir.path()
                 .resolve("format-" + cluster.version() + "-"
@@ -128,7 +128,7 @@ final class StorageFormat {
                 .build(dir, log);
     }
 
-    /** Removes a folder and what is in it; nothing happens if it is not there. */
+    /** Removes a folder and its contents; does nothing if it does not exist. */
     static void deleteTree(Path dir) throws IOException {
         if (!Files.exists(dir)) {
             return;

@@ -11,7 +11,7 @@ import java.util.Properties;
 public final class Versions {
     private static final Properties PROPERTIES = load();
 
-    /** Lines the storage bridge has an adapter for, oldest first. */
+    /** The Kafka versions for which the storage bridge has an adapter, oldest first. */
     public static final List<KafkaVersion> DESTINATIONS = list("destinations");
     /** The version that everything else is built against. */
     public static final KafkaVersion DEFAULT = KafkaVersion.parse(property("default"));

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** Compares two batches field by field, the telling fields first, and then byte by byte. */
+/** Compares two batches field by field, the most informative fields first, and then byte by byte. */
 final class BatchComparison {
 
     private final TopicPartition partition;
@@ -39,7 +39,7 @@ final class BatchComparison {
         return Optional.of(firstDifference(expected, actual));
     }
 
-    /** Returns a difference if the CRC of a batch does not fit its own bytes. */
+    /** Returns a difference if the CRC of a batch does not match its own bytes. */
     Optional<Difference> ownCrc(LogBatch batch, String replica) {
         int stored = batch.header().crc();
         int computed = batch.computedCrc();

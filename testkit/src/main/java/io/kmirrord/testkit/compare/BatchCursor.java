@@ -13,13 +13,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the batches of a partition directory in order, across segments. A live log may grow meanwhile: what is there
- * when a segment's end is reached counts, and an unfinished batch at the very end of the log is not seen. All segments
- * are opened at once, so that retention or a cleaner may delete them meanwhile. Not thread-safe.
+ * Reads the batches of a partition directory in order, across segments. A live log may grow meanwhile: the cursor reads the batches that
+ * exist when it reaches a segment's end, and ignores an unfinished batch at the very end of the log. All segments are opened up front, so
+ * that retention or the log cleaner may delete them meanwhile. Not thread-safe.
  */
 public final class BatchCursor implements AutoCloseable {
 
-    /** Larger than any batch that a broker takes (message.max.bytes is an int, but nobody sets that). */
+    /** Larger than any batch that a broker accepts in practice (message.max.bytes is an int, but is never set this high). */
     private static final int MAX_BATCH_BYTES = 512 << 20;
 
     private static final int OPEN_ATTEMPTS = 10;

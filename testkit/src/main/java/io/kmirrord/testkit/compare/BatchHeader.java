@@ -4,7 +4,7 @@ package io.kmirrord.testkit.compare;
 import java.nio.ByteBuffer;
 
 /**
- * Header of a record batch of magic 2, as it stands in a segment file. All integers are big-endian.
+ * Header of a record batch of magic 2, as stored in a segment file. All integers are big-endian.
  *
  * <pre>
  *  0        8       12      16    17    21   23      27        35        43        51    53      57     61
@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
  * @param baseOffset offset of the first record that the batch was written with
  * @param length bytes that follow the length field
  * @param lastOffsetDelta last offset minus base offset; compaction leaves it as it was
- * @param recordCount 0 for a batch that compaction emptied and kept for its producer's sake
+ * @param recordCount 0 for a batch that compaction emptied and kept to preserve its producer's state
  */
 public record BatchHeader(
         long baseOffset,

@@ -11,8 +11,8 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Compares two clusters through the Kafka protocol alone: log start, high watermark and last stable offset, and record
- * for record what consumers of both isolation levels see. Needs no access to hosts. Not thread-safe.
+ * Compares two clusters through the Kafka protocol alone: log start, high watermark and last stable offset, and each record that consumers
+ * of both isolation levels see. Needs no access to hosts. Not thread-safe.
  */
 public final class ClusterComparison {
 

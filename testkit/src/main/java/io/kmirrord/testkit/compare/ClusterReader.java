@@ -30,8 +30,8 @@ public final class ClusterReader implements AutoCloseable {
     /**
      * Connects lazily.
      *
-     * @param name how differences call this cluster
-     * @param clientConfigs of the consumers beyond the address: security and the like
+     * @param name the name of this cluster in differences
+     * @param clientConfigs consumer configs in addition to the address, such as security settings
      */
     public ClusterReader(String name, String bootstrapServers, Map<String, ?> clientConfigs) {
         this.name = name;
@@ -47,7 +47,7 @@ public final class ClusterReader implements AutoCloseable {
         return name;
     }
 
-    /** Returns what the leaders answer now; throws Kafka's exceptions where one does not answer within a minute. */
+    /** Returns the offsets that the leaders currently report. Throws Kafka's exceptions if a leader does not respond within a minute. */
     public Map<TopicPartition, Offsets> offsets(Collection<TopicPartition> partitions) {
         Map<TopicPartition, Long> starts = uncommitted.beginningOffsets(partitions);
         Map<TopicPartition, Long> ends = uncommitted.endOffsets(partitions);
@@ -81,9 +81,9 @@ public final class ClusterReader implements AutoCloseable {
     }
 
     /**
-     * Hands over every record of {@code [from, to)} in offset order.
+     * Passes on every record of {@code [from, to)} in offset order.
      *
-     * @throws IllegalStateException if the consumer stands still for 30 s before {@code to}
+     * @throws IllegalStateException if the consumer makes no progress for 30 s before {@code to}
      */
     public void read(
             TopicPartition partition,

@@ -4,10 +4,10 @@ package io.kmirrord.testkit.compare;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * One difference, named exactly.
+ * One difference, with its exact location.
  *
- * @param offset where it is: base offset of the batch on the reference side, or offset of the record
- * @param reference name of the side taken as right
+ * @param offset the base offset of the batch on the reference side, or the offset of the record
+ * @param reference name of the side that is assumed to be correct
  * @param other name of the side that differs
  */
 public record Difference(

@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The epoch cache of a replica as it stands in {@code leader-epoch-checkpoint}: version 0, the number of entries, then
- * one line {@code epoch startOffset} each.
+ * The epoch cache of a replica as stored in {@code leader-epoch-checkpoint}: version 0, the number of entries, then one line
+ * {@code epoch startOffset} each.
  */
 public record EpochCheckpoint(List<Entry> entries) {
 
@@ -54,9 +54,9 @@ public record EpochCheckpoint(List<Entry> entries) {
     }
 
     /**
-     * Returns what the cache says about the batches of a range: which epoch begins at which of them. An entry moves
-     * to the first batch that ends at or above it: a replica that was built after compaction never saw what was before,
-     * and a log that starts inside a batch counts from there. Entries without a batch of their own are gone.
+     * Returns the cache's entries for a range of batches, that is, the batch at which each epoch starts. An entry moves to the first batch
+     * that ends at or above it, because a replica that was built after compaction never saw the earlier batches, and a log that starts
+     * inside a batch counts from that offset. Entries without a batch of their own are dropped.
      *
      * @param baseOffsets of all batches of the range, ascending
      * @param lastOffsets of the same batches

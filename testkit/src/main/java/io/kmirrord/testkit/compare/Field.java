@@ -18,9 +18,9 @@ public enum Field {
     PRODUCER_EPOCH,
     BASE_SEQUENCE,
     RECORD_COUNT,
-    /** Equal headers, another byte behind them. */
+    /** The headers are equal, but a byte after them differs. */
     BYTES,
-    /** The CRC in a header does not fit the bytes of its own batch. */
+    /** The CRC in a header does not match the bytes of its own batch. */
     OWN_CRC,
     /** Contents of leader-epoch-checkpoint, within the compared range. */
     EPOCH_CHECKPOINT,

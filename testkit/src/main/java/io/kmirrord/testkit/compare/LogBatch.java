@@ -13,7 +13,7 @@ import java.util.zip.CRC32C;
  */
 public record LogBatch(BatchHeader header, ByteBuffer bytes, Path segment, long position) {
 
-    /** Returns the CRC-32C of what the header's CRC covers. */
+    /** Returns the CRC-32C of the bytes that the header's CRC covers. */
     public int computedCrc() {
         CRC32C crc = new CRC32C();
         ByteBuffer covered = bytes.duplicate();

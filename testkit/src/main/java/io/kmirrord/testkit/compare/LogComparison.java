@@ -11,10 +11,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares replicas batch by batch and byte by byte from their directories, over {@code [largest log start, end)}, and
- * their epoch checkpoints over the same range. Segment boundaries, indexes and producer snapshots are a replica's own
- * affair and not checked. Brokers may run; where a cleaner or retention removes a file during the reading, the
- * {@link IOException} of it passes to the caller, who tries again.
+ * Compares replicas batch by batch and byte by byte from their directories, over {@code [largest log start, end)}, and their epoch
+ * checkpoints over the same range. Segment boundaries, indexes and producer snapshots are local to a replica and are not checked. Brokers
+ * may be running. If the log cleaner or retention removes a file while it is read, the {@link IOException} propagates to the caller, which
+ * retries.
  */
 public final class LogComparison {
 
@@ -74,7 +74,7 @@ public final class LogComparison {
         try (BatchCursor cursor = BatchCursor.open(replica.directory())) {
             long start = replica.logStartOffset() >= 0 ? replica.logStartOffset() : cursor.startOffset();
             while (cursor.next() != null) {
-                // Only the end offset is wanted.
+                // Only the end offset is needed.
             }
             return new ReplicaRange(replica.name(), start, cursor.endOffset());
         }
@@ -136,7 +136,7 @@ public final class LogComparison {
                         actual.toString()));
     }
 
-    /** Skips what ends below {@code from}; a batch that straddles it belongs to the range. */
+    /** Skips the batches that end below {@code from}; a batch that straddles it belongs to the range. */
     private static @Nullable LogBatch firstAt(BatchCursor cursor, long from, long to) throws IOException {
         LogBatch batch = cursor.next();
         while (batch != null && batch.header().lastOffset() < from) {

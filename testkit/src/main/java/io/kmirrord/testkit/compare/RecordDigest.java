@@ -49,12 +49,12 @@ public final class RecordDigest {
         digest.update(ByteBuffer.allocate(4).putInt(length).array());
     }
 
-    /** Returns the digest of all added since the last call, in hexadecimal. */
+    /** Returns the digest of all records added since the last call, in hexadecimal. */
     public String hex() {
         return HexFormat.of().formatHex(digest.digest());
     }
 
-    /** Returns the first eight bytes of the digest of all added since the last call. */
+    /** Returns the first eight bytes of the digest of all records added since the last call. */
     long head() {
         return ByteBuffer.wrap(digest.digest()).getLong();
     }

@@ -37,7 +37,7 @@ final class RecordTrace {
         return size;
     }
 
-    /** Returns the offset of a record, or Long.MAX_VALUE behind the last. */
+    /** Returns the offset of a record, or Long.MAX_VALUE past the last record. */
     long offset(int index) {
         return index < size ? offsets[index] : Long.MAX_VALUE;
     }

@@ -11,10 +11,10 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * A replica on disk.
  *
- * @param name how differences call it, such as {@code destination-2}
+ * @param name its name in differences, such as {@code destination-2}
  * @param directory its partition directory, {@code <log dir>/<topic>-<partition>}
- * @param logStartOffset as the broker has it, or -1 to take the base offset of the first segment, which is right unless
- *     records were deleted by request
+ * @param logStartOffset as the broker reports it, or -1 to take the base offset of the first segment, which is correct unless records were
+ *     deleted by request
  */
 public record Replica(String name, Path directory, long logStartOffset) {
 

@@ -3,18 +3,18 @@ package io.kmirrord.testkit.drawing;
 
 import java.util.Locale;
 
-/** A picture in the making, on white ground. Not thread-safe. */
+/** An image under construction, on a white background. Not thread-safe. */
 public final class Svg {
     /** Colour of text. */
     public static final String BLACK = "#24292f";
 
-    /** Colour of what should not catch the eye. */
+    /** Colour of secondary elements. */
     public static final String GREY = "#6e7781";
 
     /** Colour of lines behind a chart. */
     public static final String PALE = "#d8dee4";
 
-    /** Alignment of a text to its place. */
+    /** Alignment of a text relative to its position. */
     public enum Anchor {
         START,
         MIDDLE,
@@ -55,7 +55,7 @@ public final class Svg {
         add("<path d='%s' stroke='%s' fill='none' stroke-width='1.6'/>", points, color);
     }
 
-    /** Fills shapes, so that what is behind them shines through. */
+    /** Fills shapes with a translucent colour. */
     public void area(String points, String color) {
         add("<path d='%s' fill='%s' fill-opacity='0.4' shape-rendering='crispEdges'/>", points, color);
     }

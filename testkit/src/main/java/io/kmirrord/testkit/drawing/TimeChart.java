@@ -28,7 +28,7 @@ public record TimeChart(Unit unit, long from, long to, int step, boolean stacked
     private static final int SIZE = 12;
     private static final int MINUTE = 60;
     private static final int TICKS = 4;
-    /** Of columns, in pixels, so that none of their edges is seen. */
+    /** The overlap of columns, in pixels, so that their edges are not visible. */
     private static final double OVERLAP = 0.6;
 
     /** Returns the colour of a curve by its place in the list. */
@@ -95,7 +95,7 @@ public record TimeChart(Unit unit, long from, long to, int step, boolean stacked
         return path.toString();
     }
 
-    /** Returns a column for each point, on top of those of the lines before, whose heights it adds to. */
+    /** Returns a column for each point, stacked on the columns of the previous lines, and adds to their heights. */
     private String columns(Box plot, Line line, double top, Map<Double, Double> below) {
         StringBuilder path = new StringBuilder();
         line.points().forEach((time, value) -> {

@@ -52,7 +52,7 @@ public record Unit(NavigableMap<Double, Scale> scales) {
         return entry == null || value == 0 ? base() : entry.getValue();
     }
 
-    /** Of zero, and of values below all others: 0 s, not 0 ms. */
+    /** Returns the scale for zero and for values below all scales: 0 s, not 0 ms. */
     private Scale base() {
         return scales.getOrDefault(1.0, scales.firstEntry().getValue());
     }

@@ -8,8 +8,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 
 /**
- * A port of 127.0.0.1 that refuses connections for as long as this is open. The port of a server that was closed does not:
- * on a busy machine another process listens there a moment later. Thread-safe.
+ * A port of 127.0.0.1 that refuses connections while this object is open. The port of a closed server is not reliable for this: on a busy
+ * machine, another process may listen on it a moment later. Thread-safe.
  */
 public final class ClosedPort implements AutoCloseable {
     private final Socket bound = new Socket();
@@ -23,7 +23,7 @@ public final class ClosedPort implements AutoCloseable {
         }
     }
 
-    /** Returns where nobody listens. */
+    /** Returns the address, on which nothing listens. */
     public InetSocketAddress address() {
         return (InetSocketAddress) bound.getLocalSocketAddress();
     }

@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * Delay, rate and silence of a connection. Each direction has the delay and the rate for itself.
+ * The delay, rate limit and packet loss of a connection. The delay and the rate apply to each direction separately.
  *
- * @param delay of every byte, order kept
- * @param bytesPerSecond at most, 0 for no limit
- * @param windowBytes under way at most in each direction of a connection, as the window of TCP bounds them: with a delay, no more than this
- *     passes in the time of the delay
- * @param silent directions in which nothing passes, the end of the connection included, as on a network that drops every
- *     packet: the sender only sees its window close. What was under way passes on once the direction speaks again
+ * @param delay the delay of every byte; the order is preserved
+ * @param bytesPerSecond the maximum rate, 0 for no limit
+ * @param windowBytes the maximum bytes in flight in each direction of a connection, like the TCP window: with a delay, no more than this
+ *     passes per delay period
+ * @param silent the directions in which nothing passes, not even the end of the connection, as on a network that drops every packet: the
+ *     sender only sees its window close. Bytes in flight are delivered once the direction is restored
  */
 public record Conditions(Duration delay, long bytesPerSecond, long windowBytes, Set<Direction> silent) {
     private static final long MIB = 1 << 20;

@@ -23,9 +23,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 
 /**
- * A TCP relay with faults. Its own address on 127.0.0.1 stays for its life, the target may change: later connections go
- * there. Faults set on the link hold for all connections, present and future; those of one {@link LinkConnection} for it
- * alone. Thread-safe.
+ * A TCP relay with faults. Its own address on 127.0.0.1 is fixed, but the target can change for later connections. Faults set on the link
+ * apply to all current and future connections; those set on a {@link LinkConnection} apply only to that connection. Thread-safe.
  */
 public final class FaultLink implements AutoCloseable {
 
@@ -36,9 +35,9 @@ public final class FaultLink implements AutoCloseable {
     /** Treatment of new connections. */
     public enum Admission {
         ACCEPT,
-        /** Closed at once, in order. */
+        /** Closed immediately and gracefully. */
         CLOSE,
-        /** Closed at once with RST. */
+        /** Closed immediately with RST. */
         RESET
     }
 
@@ -75,12 +74,12 @@ public final class FaultLink implements AutoCloseable {
         return new FaultLink(target);
     }
 
-    /** Returns where clients connect. */
+    /** Returns the address that clients connect to. */
     public InetSocketAddress address() {
         return (InetSocketAddress) server.localAddress();
     }
 
-    /** Sends later connections elsewhere. */
+    /** Changes the target of later connections. */
     public void target(InetSocketAddress changed) {
         target = changed;
     }
@@ -116,7 +115,7 @@ public final class FaultLink implements AutoCloseable {
         admission = changed;
     }
 
-    /** Closes all present connections in order. */
+    /** Closes all current connections gracefully. */
     public void cut() {
         connections.forEach(LinkConnection::cut);
     }
@@ -126,7 +125,7 @@ public final class FaultLink implements AutoCloseable {
         connections.forEach(LinkConnection::reset);
     }
 
-    /** Ends every fault: all connections pass bytes as they come, new ones are accepted. What was cut stays cut. */
+    /** Ends every fault: all connections pass bytes as they arrive, and new ones are accepted. Closed connections stay closed. */
     public void heal() {
         admission = Admission.ACCEPT;
         change(now -> Conditions.GOOD);
@@ -167,7 +166,7 @@ public final class FaultLink implements AutoCloseable {
         return connection;
     }
 
-    /** Cuts everything and frees the address. Idempotent. */
+    /** Closes all connections and frees the address. Idempotent. */
     @Override
     public void close() {
         if (loops.isShuttingDown()) {

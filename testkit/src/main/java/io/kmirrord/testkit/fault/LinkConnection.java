@@ -42,7 +42,7 @@ public final class LinkConnection {
         return toClient;
     }
 
-    /** The connection to the server stands. On the event loop. */
+    /** Called on the event loop when the connection to the server is established. */
     void connected(Channel server) {
         target = server;
         var unused = server.closeFuture().addListener(done -> oneSideClosed());
@@ -68,7 +68,7 @@ public final class LinkConnection {
         });
     }
 
-    /** Closes both sides in order: both peers read an end of stream. */
+    /** Closes both sides gracefully: both peers read an end of stream. */
     public void cut() {
         client.eventLoop().execute(this::close);
     }
@@ -105,7 +105,7 @@ public final class LinkConnection {
         }
     }
 
-    /** The other side follows once it got all that was under way; then nothing is left of the connection. */
+    /** The other side is closed once it has received all bytes in flight, which ends the connection. */
     private void oneSideClosed() {
         if (!client.isOpen() && target != null && !target.isOpen()) {
             close();

@@ -13,12 +13,12 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One direction of a relayed connection: reads from the channel it is in the pipeline of, writes to the other. Confined
- * to the event loop that both channels share. At most the window and one read are held.
+ * One direction of a relayed connection: reads from the channel whose pipeline it is in, and writes to the other. Confined to the event
+ * loop that both channels share. Buffers at most the window and one read.
  */
 final class Pipe extends ChannelInboundHandlerAdapter {
 
-    /** Largest piece written at once under a rate, and how many of them make a second at least. */
+    /** The largest slice that is written at a time under a rate limit, and the minimum number of slices per second. */
     private static final int SLICE_BYTES = 16 << 10;
 
     private static final int SLICES_PER_SECOND = 50;
@@ -88,7 +88,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
         var unused = ctx.close();
     }
 
-    /** Writes what is due, then asks for more or waits. */
+    /** Writes the bytes that are due, then reads more or waits. */
     private void pump() {
         Channel target = to;
         if (target == null || silent()) {
@@ -153,7 +153,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
         return conditions.silent().contains(direction);
     }
 
-    /** Drops what is held; nothing passes any more. */
+    /** Drops the buffered bytes, and passes nothing from then on. */
     void discard() {
         to = null;
         discarded = true;

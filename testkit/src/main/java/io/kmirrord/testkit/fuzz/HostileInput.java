@@ -10,15 +10,15 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * Feeds damaged input to a reader of data from outside and prints what became of it. Every build tries the same inputs;
- * {@code -Dfuzz.seed=} and {@code -Dfuzz.rounds=} try others. Confined to one thread.
+ * Feeds damaged input to a reader of external data and prints the outcome. Every build tries the same inputs; {@code -Dfuzz.seed=} and
+ * {@code -Dfuzz.rounds=} try others. Confined to one thread.
  *
- * @param reader whom the input is for, in the printed line
- * @param rounds how many inputs, unless {@code fuzz.rounds} says so
+ * @param reader the name of the reader in the printed line
+ * @param rounds the number of inputs, unless {@code fuzz.rounds} overrides it
  * @param mostBytes memory that the reader may allocate for one input on the thread that calls it
  */
 public record HostileInput(String reader, int rounds, long mostBytes) {
-    /** Of every test that damages input. */
+    /** The seed of every test that damages input. */
     public static final long SEED = Long.getLong("fuzz.seed", 1);
 
     /** The first inputs load classes. */
@@ -28,14 +28,14 @@ public record HostileInput(String reader, int rounds, long mostBytes) {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    /** Reads an input, and throws only what it must not. */
+    /** Reads an input. Any exception that it throws is a test failure. */
     @FunctionalInterface
     public interface Reader<I> {
-        /** Returns whether the input was accepted; false: it was refused with an error that is a clear one. */
+        /** Returns true if the input was accepted, and false if it was rejected with a clear error. */
         boolean accepts(I input) throws Exception;
     }
 
-    /** Returns what the threads whose names begin so have allocated so far, in bytes. */
+    /** Returns the bytes allocated so far by the threads whose names start with the given prefix. */
     public static long allocatedBy(String threads) {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().startsWith(threads))
@@ -48,7 +48,7 @@ public record HostileInput(String reader, int rounds, long mostBytes) {
         return Integer.getInteger("fuzz.rounds", otherwise);
     }
 
-    /** Prints the counts of a test, in the one form that all have. */
+    /** Prints the counts of a test, in the format that all tests share. */
     public static void print(String reader, int accepted, int refused) {
         System.out.printf(
                 "Hostile input, %s: seed %d, %d inputs, %d accepted, %d refused%n",
@@ -56,7 +56,7 @@ public record HostileInput(String reader, int rounds, long mostBytes) {
     }
 
     /**
-     * Makes inputs and has them read.
+     * Generates inputs and passes them to the reader.
      *
      * @return how many were accepted
      * @throws AssertionError with the input and its cause, when the reader throws or takes too much memory

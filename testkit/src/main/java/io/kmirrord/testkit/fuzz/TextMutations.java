@@ -8,8 +8,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Damages texts such as JSON, settings and arguments: words, numbers and signs are replaced by ones that readers get wrong,
- * so that most results still have the form of their kind. The same random source gives the same output. Pure.
+ * Damages texts such as JSON, settings and arguments: words, numbers and signs are replaced by ones that readers get wrong, so that most
+ * results keep their general syntax. The same random source gives the same output. Pure.
  */
 public final class TextMutations {
     private static final int MOST = 3;

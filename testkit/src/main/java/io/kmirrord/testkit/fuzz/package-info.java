@@ -1,4 +1,4 @@
-/** Damaged input for tests of everything that reads data from outside. */
+/** Damaged input for tests of everything that reads external data. */
 @NullMarked
 package io.kmirrord.testkit.fuzz;
 

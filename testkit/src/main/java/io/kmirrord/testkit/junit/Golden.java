@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Files and parts of guides with the exact text that the code gives; {@code -Dgolden.update=true} writes them anew. */
+/** Golden files and sections of guides that must match the generated text exactly; {@code -Dgolden.update=true} rewrites them. */
 public final class Golden {
     private static final Path DIR = Path.of("src", "test", "resources", "golden");
 
@@ -23,7 +23,7 @@ public final class Golden {
         assertEquals(Files.readString(file), actual, name);
     }
 
-    /** Compares the part of a guide between two markers with the text that it is generated from, or writes it anew. */
+    /** Compares the part of a guide between two markers with the text that it is generated from, or rewrites it. */
     public static void checkPart(Path guide, String begin, String end, String actual) throws IOException {
         var text = Files.readString(guide);
         int from = text.indexOf(begin) + begin.length();

@@ -1,4 +1,4 @@
-/** JUnit extensions: what the processes of a test class leave behind is kept when a test failed and removed otherwise. */
+/** JUnit extensions. The files of a test class's processes are kept if a test failed, and removed otherwise. */
 @NullMarked
 package io.kmirrord.testkit.junit;
 

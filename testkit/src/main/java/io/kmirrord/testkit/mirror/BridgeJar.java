@@ -14,7 +14,7 @@ public final class BridgeJar {
     private BridgeJar() {}
 
     /**
-     * The jar named by {@link #PROPERTY}, else the one in the repository that the working directory lies in.
+     * Returns the jar named by {@link #PROPERTY}, else the one in the repository that contains the working directory.
      *
      * @throws IllegalStateException if there is none
      */

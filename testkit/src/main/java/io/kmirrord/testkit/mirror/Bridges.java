@@ -37,7 +37,7 @@ public record Bridges(Path jar, Path socketDir, Map<String, String> settings) {
         return cluster.agent(jar, this::configFile);
     }
 
-    /** Puts it back into a node that was started without; counts from the next start. */
+    /** Installs the bridge in a node that was started without it. Takes effect at the next start. */
     public KafkaNode installIn(KafkaNode node) {
         return node.reconfigure(options -> options.agent(jar, this::configFile));
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A kmirrord daemon as a child process, started again with the same settings after a kill. Thread-safe. */
 public final class DaemonProcess implements AutoCloseable {
-    /** System property of tests with more options for the JVMs of daemons, separated by blanks; they win. */
+    /** System property with additional JVM options for daemons in tests, separated by spaces. They take precedence. */
     public static final String JVM_OPTIONS = "testkit.daemon.jvm.options";
 
     /** Runs a daemon as operators do. */
@@ -40,7 +40,7 @@ public final class DaemonProcess implements AutoCloseable {
     }
 
     /**
-     * As the other, of a class of one's own.
+     * Like the other constructor, but with a custom main class.
      *
      * @param mainClass runs a daemon; its one argument is the path of the properties file
      */
@@ -64,7 +64,7 @@ public final class DaemonProcess implements AutoCloseable {
                 .build(folder, folder.resolve(name + ".log"));
     }
 
-    /** Starts it, unless it runs. Returns at once: a daemon serves when its log and its partitions say so. */
+    /** Starts the daemon unless it is running. Returns immediately; its log and its partitions show when it is ready. */
     public synchronized DaemonProcess start() {
         if (!isAlive()) {
             process = SupervisedProcess.start(spec);
@@ -100,27 +100,27 @@ public final class DaemonProcess implements AutoCloseable {
         return process != null && process.isAlive();
     }
 
-    /** SIGKILL. */
+    /** Sends SIGKILL. */
     public void kill() {
         process().kill();
     }
 
-    /** SIGSTOP. */
+    /** Sends SIGSTOP. */
     public void pause() {
         process().pause();
     }
 
-    /** SIGCONT. */
+    /** Sends SIGCONT. */
     public void resume() {
         process().resume();
     }
 
-    /** SIGTERM, after 20 s SIGKILL. Returns whether SIGTERM was enough. */
+    /** Sends SIGTERM, and SIGKILL after 20 s. Returns whether SIGTERM was enough. */
     public boolean stop() {
         return process().stop(STOP_GRACE);
     }
 
-    /** SIGKILL, if it was started. Idempotent. */
+    /** Sends SIGKILL if the daemon was started. Idempotent. */
     @Override
     public synchronized void close() {
         if (process != null) {

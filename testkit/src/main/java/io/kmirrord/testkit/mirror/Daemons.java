@@ -17,19 +17,19 @@ public final class Daemons implements AutoCloseable {
     private final ProfileFiles profiles;
 
     /**
-     * Prepares them; starts nothing yet.
+     * Prepares the daemons without starting them.
      *
      * @param dir folder of their settings and logs
-     * @param classPath that holds the daemon
-     * @param settings of every daemon, beyond socket, destination, a free HTTP port and the folders
-     *     of files; sources may be named by their addresses unless they say otherwise
+     * @param classPath the class path that contains the daemon
+     * @param settings for every daemon, in addition to the socket, the destination, a free HTTP port and the folders of files; sources may
+     *     be given by address unless these settings disallow it
      */
     public Daemons(
             KafkaCluster destination, Bridges bridges, Path dir, List<Path> classPath, Map<String, String> settings) {
         this(DaemonProcess.MAIN_CLASS, destination, bridges, dir, classPath, settings);
     }
 
-    /** As the other, with daemons of a main class of one's own, see {@link DaemonProcess}. */
+    /** Like the other constructor, but with a custom main class; see {@link DaemonProcess}. */
     public Daemons(
             String mainClass,
             KafkaCluster destination,
@@ -56,7 +56,7 @@ public final class Daemons implements AutoCloseable {
         }
     }
 
-    /** Starts those that do not run. */
+    /** Starts the daemons that are not running. */
     public Daemons start() {
         byNode.values().forEach(DaemonProcess::start);
         return this;
@@ -67,7 +67,7 @@ public final class Daemons implements AutoCloseable {
         return profiles;
     }
 
-    /** By id of the node that each stands beside, in that order. */
+    /** Returns the daemons by node id, in that order. */
     public Map<Integer, DaemonProcess> byNode() {
         return Collections.unmodifiableMap(byNode);
     }
@@ -80,7 +80,7 @@ public final class Daemons implements AutoCloseable {
         return daemon;
     }
 
-    /** SIGKILL to all. Idempotent. */
+    /** Sends SIGKILL to all daemons. Idempotent. */
     @Override
     public void close() {
         byNode.values().forEach(DaemonProcess::close);

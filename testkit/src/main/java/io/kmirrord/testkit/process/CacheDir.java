@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** The folder of things that are slow to make and the same every time; safe to delete at any moment. */
+/** The folder of files that are slow to create and always the same. It is safe to delete at any time. */
 public final class CacheDir {
     private CacheDir() {}
 
@@ -17,7 +17,7 @@ public final class CacheDir {
                 .resolve("kmirrord");
     }
 
-    /** Puts a whole file in place at once, so that other JVMs never see half of it. */
+    /** Replaces a file atomically, so that other JVMs never see a partial file. */
     public static void replace(Path file, byte[] content) throws IOException {
         Files.createDirectories(file.getParent());
         var temporary =

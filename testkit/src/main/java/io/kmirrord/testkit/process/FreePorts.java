@@ -16,12 +16,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ports of 127.0.0.1 that nothing listens on now. They are free, not reserved: whoever gets one must cope with it being taken meanwhile.
- * Other JVMs of this user draw from other ports, see {@link PortBlock}, and this one gives a port again only when all were given.
- * Thread-safe.
+ * Ports of 127.0.0.1 that nothing currently listens on. They are free but not reserved, so the caller must handle a port being taken
+ * meanwhile. Other JVMs of this user pick from other ports (see {@link PortBlock}), and this JVM reuses a port only after it has handed out
+ * all of them. Thread-safe.
  *
- * <p>On Linux they lie below the range that outgoing connections draw from, because a broker that is down for a moment must find its port
- * free again, and any client's outgoing connection could have drawn it. Elsewhere the system picks them.
+ * <p>On Linux the ports are below the ephemeral range, because a broker that is briefly down must find its port free again, and any
+ * client's outgoing connection could otherwise take it. On other systems, the operating system picks them.
  */
 public final class FreePorts {
     private static final Path EPHEMERAL_RANGE = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
@@ -85,7 +85,7 @@ public final class FreePorts {
         if (!Files.isReadable(EPHEMERAL_RANGE)) {
             return 0;
         }
-        // By lines: some kernels state a wrong size for files of /proc, which Files.readString trusts.
+        // Reads line by line: some kernels state a wrong size for files of /proc, which Files.readString trusts.
         try (var lines = Files.lines(EPHEMERAL_RANGE)) {
             return Integer.parseInt(lines.findFirst().orElse("0").strip().split("\\s+", -1)[0]);
         }

@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 /**
  * Builder of a {@link ProcessSpec} that runs a Java main class on the JDK of this JVM. Not thread-safe.
  *
- * <p>Options added with {@link #toolOption} travel in {@code JDK_JAVA_OPTIONS}, as an operator's drop-in sets them for a broker, and not
- * on the command line. The variable of this JVM's own environment is never inherited.
+ * <p>Options added with {@link #toolOption} are passed in {@code JDK_JAVA_OPTIONS}, as an operator's drop-in sets them for a broker, and
+ * not on the command line. The variable of this JVM's own environment is never inherited.
  */
 public final class JavaCommand {
-    /** Options that let a process use both compilers, as outside of tests; theirs use the first one alone. */
+    /** Options that let a process use both JIT compilers, as in production. Test processes otherwise use only the first. */
     public static final List<String> BOTH_COMPILERS = List.of("-XX:TieredStopAtLevel=4", "-XX:CICompilerCount=2");
 
     /** System property that enables {@link #archiveLibraries}. Tests set it; the demo and the benchmarks start JVMs as operators do. */

@@ -14,7 +14,7 @@ public final class Poll {
 
     private Poll() {}
 
-    /** As {@link #until}, for a value that is not there yet; empty if the deadline passed. */
+    /** As {@link #until}, for a value that is not available yet; empty if the deadline passed. */
     public static <T> Optional<T> some(Duration timeout, Supplier<Optional<T>> source) {
         var found = new ArrayList<T>(1);
         until(timeout, () -> {

@@ -12,21 +12,20 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Ports that no other JVM of this user draws from for as long as this one lives: a node that is about to start, or down for a
- * moment, would else find its port given to a node of another JVM. Held by a lock on a file, which the system lets go of
- * however the JVM ends.
+ * Ports that no other JVM of this user picks while this JVM is running. Otherwise a node that is about to start, or is briefly down, could
+ * lose its port to a node of another JVM. The block is held by a file lock, which the system releases however the JVM exits.
  *
- * @param first port
- * @param end behind the last one
+ * @param first the first port
+ * @param end the port after the last one
  */
 record PortBlock(int first, int end) {
     static final int SIZE = 500;
 
-    /** A channel that nobody holds is closed by the collector, and gives its lock back. */
+    /** The garbage collector closes an unreferenced channel, which releases its lock. */
     private static final Queue<FileChannel> HELD = new ConcurrentLinkedQueue<>();
 
     /**
-     * Takes a block for good.
+     * Takes a block permanently.
      *
      * @param lowest port that may be given
      * @param highest port that may be given, at least {@code lowest}
@@ -54,7 +53,7 @@ record PortBlock(int first, int end) {
                 return true;
             }
         } catch (OverlappingFileLockException e) {
-            // Held by this JVM. Closing another channel of the file would give that lock back as well.
+            // Held by this JVM. Closing another channel of the file would release that lock as well.
             HELD.add(channel);
             return false;
         }

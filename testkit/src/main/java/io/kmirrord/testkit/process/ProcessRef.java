@@ -6,13 +6,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A process known by pid and start time, written down by one JVM and looked up by another. A pid that was given to another process
- * meanwhile is never taken for it. Immutable.
+ * A process identified by pid and start time, which one JVM records and another looks up. A process that has reused the pid is never
+ * mistaken for it. Immutable.
  *
- * @param startedAt as {@link SupervisedProcess#startedAt()} said
+ * @param startedAt as returned by {@link SupervisedProcess#startedAt()}
  */
 public record ProcessRef(long pid, Instant startedAt) {
-    /** The JDK reckons start times from a boot time of whole seconds, which can shift by one when the clock is set. */
+    /** The JDK computes start times from a boot time of whole seconds, which can shift by one when the clock is set. */
     private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
     public static ProcessRef of(SupervisedProcess process) {
@@ -23,7 +23,7 @@ public record ProcessRef(long pid, Instant startedAt) {
         return handle().isPresent();
     }
 
-    /** SIGTERM (a paused process is continued), and SIGKILL after {@code grace}. Returns whether it lived. */
+    /** Sends SIGTERM (resuming a paused process), and SIGKILL after {@code grace}. Returns whether the process was running. */
     public boolean stop(Duration grace) {
         var handle = handle();
         if (handle.isEmpty()) {
@@ -39,7 +39,7 @@ public record ProcessRef(long pid, Instant startedAt) {
         return true;
     }
 
-    /** SIGTERM alone; returns at once. */
+    /** Sends only SIGTERM, and returns immediately. */
     public void terminate() {
         handle().ifPresent(handle -> {
             Signals.send(handle, "TERM");

@@ -8,8 +8,8 @@ import java.util.Map;
 /**
  * Command, environment and folder of a process. Immutable.
  *
- * @param name how messages call the process
- * @param command program and arguments, handed over as they are (no shell reads them)
+ * @param name the name of the process in messages
+ * @param command program and arguments, passed verbatim (no shell interprets them)
  * @param environment added to the environment of this JVM; an empty value removes the variable
  * @param directory working directory; must exist
  * @param logFile standard output and error are appended to it; its folder must exist

@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 
-/** Signals that the JDK cannot send by itself. */
+/** Signals that the JDK has no API to send. */
 final class Signals {
     private Signals() {}
 
-    /** Sends signal {@code name} (without SIG) if the process still lives; the handle's start time guards against a reused pid. */
+    /** Sends signal {@code name} (without SIG) if the process is still running; the handle's start time guards against a reused pid. */
     static void send(ProcessHandle target, String name) {
         if (!target.isAlive()) {
             return;

@@ -17,9 +17,9 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A running child process. It is killed when this JVM ends in whatever way, SIGKILL included, because a small shell beside it waits for
- * the end of a pipe; {@link #leave()} lifts that. Child and shell run in a session of their own, so a terminal's Ctrl-C reaches this JVM
- * alone. Thread-safe. Unix only.
+ * A running child process. It is killed when this JVM ends in any way, SIGKILL included, because a small shell beside it waits for the end
+ * of a pipe; {@link #leave()} disables that. Child and shell run in a session of their own, so a terminal's Ctrl-C reaches this JVM alone.
+ * Thread-safe. Unix only.
  */
 public final class SupervisedProcess implements AutoCloseable {
     private static final String SCRIPT = script();
@@ -36,7 +36,7 @@ public final class SupervisedProcess implements AutoCloseable {
         this.startedAt = child.info().startInstant().orElse(Instant.EPOCH);
     }
 
-    /** Starts the process and returns once it has a pid; whether it comes up is the caller's to find out. */
+    /** Starts the process and returns once it has a pid. The caller must check whether it becomes ready. */
     public static SupervisedProcess start(ProcessSpec spec) {
         var command = new ArrayList<String>();
         if (SetSid.AVAILABLE) {
@@ -58,8 +58,8 @@ public final class SupervisedProcess implements AutoCloseable {
             var supervisor = builder.start();
             var line = firstLine(supervisor);
             var child = ProcessHandle.of(Long.parseLong(line));
-            // A child that died at once has no handle any more: its supervisor then stands for it, ending in its exit
-            // code.
+            // A child that exited immediately has no handle. Its supervisor then represents it, and exits with the
+            // child's exit code.
             return new SupervisedProcess(spec, supervisor, child.orElseGet(supervisor::toHandle));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start " + spec.name() + ": " + spec.command(), e);
@@ -105,7 +105,9 @@ public final class SupervisedProcess implements AutoCloseable {
         return supervisor.isAlive() ? OptionalInt.empty() : OptionalInt.of(supervisor.exitValue());
     }
 
-    /** SIGKILL; returns when the process is gone. Works on a paused process too. No effect on one that has ended. */
+    /**
+     * Sends SIGKILL, and returns when the process has exited. Also works on a paused process. Has no effect on one that has already exited.
+     */
     public void kill() {
         child.destroyForcibly();
         if (!awaitExit(Duration.ofSeconds(30))) {
@@ -113,7 +115,10 @@ public final class SupervisedProcess implements AutoCloseable {
         }
     }
 
-    /** SIGTERM, and SIGKILL if it lives on after {@code grace}; a paused process is continued first. Returns whether SIGTERM was enough. */
+    /**
+     * Sends SIGTERM, and SIGKILL if the process is still running after {@code grace}; a paused process is resumed first. Returns whether
+     * SIGTERM was enough.
+     */
     public boolean stop(Duration grace) {
         if (isAlive()) {
             signal("TERM");
@@ -132,7 +137,7 @@ public final class SupervisedProcess implements AutoCloseable {
         signal("STOP");
     }
 
-    /** SIGCONT. */
+    /** Sends SIGCONT. */
     public void resume() {
         requireAlive("resume");
         signal("CONT");

@@ -17,8 +17,8 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
- * Reads lines of the guides that add ACLs: {@code acl} and options of {@code kafka-acls.sh --add}, one resource a line. So what an
- * operator copies, what the demo uses and what tests check is one list. Stateless.
+ * Parses the lines of the guides that add ACLs: {@code acl} and options of {@code kafka-acls.sh --add}, one resource per line. The
+ * operator, the demo and the tests thus all use the same list. Stateless.
  */
 public final class AclCommands {
     private static final String COMMAND = "acl ";
@@ -40,7 +40,7 @@ public final class AclCommands {
     /**
      * Returns the ACLs of all lines that begin with {@code acl}, in their order; other lines are left out.
      *
-     * @throws IllegalArgumentException for an option that is not known here
+     * @throws IllegalArgumentException for an unknown option
      */
     public static List<AclBinding> parse(String text) {
         var acls = new ArrayList<AclBinding>();

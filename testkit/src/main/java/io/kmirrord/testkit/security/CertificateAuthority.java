@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * folder; a name that is issued again replaces its files in one step. Thread-safe.
  */
 public final class CertificateAuthority {
-    /** Of every store that is written here. It protects nothing: the files are for tests and the demo. */
+    /** The password of every store that this class writes. It protects nothing: the files are for tests and the demo. */
     public static final String PASSWORD = "changeit";
 
     private static final String ALIAS = "ca";
@@ -37,7 +37,7 @@ public final class CertificateAuthority {
         this.store = this.dir.resolve("authority.p12");
     }
 
-    /** Makes an authority in {@code dir}, which is created if absent. */
+    /** Creates an authority in {@code dir}, which is created if absent. */
     public static CertificateAuthority create(Path dir) {
         CertificateAuthority authority = new CertificateAuthority(dir);
         try {
@@ -59,7 +59,7 @@ public final class CertificateAuthority {
         }
     }
 
-    /** PKCS12 that trusts what this authority issues. */
+    /** Returns a PKCS12 store that trusts the certificates of this authority. */
     public Path trustStore() {
         return dir.resolve("trust.p12");
     }
@@ -79,7 +79,7 @@ public final class CertificateAuthority {
         return issue(name, null, LONG, subjectNames);
     }
 
-    /** Issues a certificate that ended yesterday. */
+    /** Issues a certificate that expired yesterday. */
     public IssuedCertificate issueExpired(String name, String... subjectNames) {
         return issue(name, "-3d", Duration.ofDays(2), subjectNames);
     }

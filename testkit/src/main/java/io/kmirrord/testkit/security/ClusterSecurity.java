@@ -28,11 +28,11 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.errors.AuthenticationException;
 
 /**
- * Security of one KRaft cluster: SASL_SSL on every listener, that of the controllers included, Kafka's StandardAuthorizer, and
- * users with a random password each. Nodes log in by PLAIN as {@link #SUPER_USER}, everybody else by SCRAM-SHA-512. Thread-safe.
+ * Security of one KRaft cluster: SASL_SSL on every listener, that of the controllers included, Kafka's StandardAuthorizer, and users with a
+ * random password each. Nodes authenticate with PLAIN as {@link #SUPER_USER}, and all other users with SCRAM-SHA-512. Thread-safe.
  */
 public final class ClusterSecurity {
-    /** May do everything: the nodes themselves, and whoever sets the cluster up. */
+    /** The user with all permissions, for the nodes themselves and for the cluster's setup. */
     public static final String SUPER_USER = "kafka";
 
     private static final String LISTENER = "SASL_SSL";
@@ -101,7 +101,7 @@ public final class ClusterSecurity {
                 + "\" password=\"" + password + "\" user_" + SUPER_USER + "=\"" + password + "\";";
     }
 
-    /** Returns the security settings with which a user logs in to the cluster, for Kafka's clients. */
+    /** Returns the security settings with which a user authenticates to the cluster, for Kafka's clients. */
     public Map<String, String> client(String user) {
         var plain = user.equals(SUPER_USER);
         var module = plain ? "plain.PlainLoginModule" : "scram.ScramLoginModule";
@@ -124,7 +124,7 @@ public final class ClusterSecurity {
         return authority.trustPem();
     }
 
-    /** Returns the password of a user, drawn when it is first needed. */
+    /** Returns the password of a user, generated when it is first needed. */
     public String password(String user) {
         return passwords.computeIfAbsent(user, name -> {
             var bytes = new byte[16];
@@ -134,9 +134,9 @@ public final class ClusterSecurity {
     }
 
     /**
-     * Adds rights, then users with their passwords, and returns once every broker lets them in.
+     * Adds ACLs, then users with their passwords, and returns once every broker authenticates them.
      *
-     * @throws ClusterStartException if the cluster refuses, or does not answer in time
+     * @throws ClusterStartException if the cluster rejects a request or does not respond in time
      */
     public void admit(KafkaCluster cluster, Collection<String> users, Collection<AclBinding> rights) {
         try (var admin = cluster.admin()) {
@@ -150,7 +150,7 @@ public final class ClusterSecurity {
             Thread.currentThread().interrupt();
             throw new ClusterStartException("interrupted while adding users to " + cluster);
         }
-        // All of them came with one request: who knows one knows all.
+        // All users were created by one request, so a broker that knows one knows all.
         var user = users.iterator().next();
         for (var broker : cluster.brokers()) {
             if (!Poll.until(KNOWN, () -> letsIn(broker, user))) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Properties files that hold passwords: nobody but this user may read them, at no moment. */
+/** Properties files that contain passwords. At no time can another user read them. */
 public final class SecretFile {
     private SecretFile() {}
 
@@ -24,7 +24,7 @@ public final class SecretFile {
                                 .collect(Collectors.joining()));
     }
 
-    /** Writes a file with mode 0600 in place of one that is there, and the folders that it needs with 0700; returns it. */
+    /** Writes a file with mode 0600, replacing any existing one, and creates its folders with 0700. Returns the file. */
     public static Path write(Path file, String text) {
         try {
             Files.createDirectories(

@@ -19,11 +19,11 @@ import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 
 /**
- * Listeners of all security protocols for a cluster of one broker, beside its plain one: so one process serves tests of every
- * way to log in. Its certificate is for 127.0.0.1 and localhost. Immutable.
+ * Listeners of all security protocols for a single-broker cluster, in addition to its plaintext listener, so that one process serves the
+ * tests of every authentication method. Its certificate is for 127.0.0.1 and localhost. Immutable.
  */
 public final class SecuredListeners {
-    /** Knows {@link #PASSWORD} and may log in by PLAIN and SCRAM. */
+    /** The user that has {@link #PASSWORD} and can authenticate with PLAIN and SCRAM. */
     public static final String USER = "mirror";
 
     public static final String PASSWORD = "mirror's password";
@@ -33,7 +33,7 @@ public final class SecuredListeners {
 
     /** A listener; the protocol is part of its settings, its name part of theirs. */
     public enum Listener {
-        /** TLS, no login. */
+        /** TLS without client authentication. */
         TLS("SSL"),
         /** TLS with client certificates of the same authority. */
         MUTUAL("SSL"),

@@ -37,9 +37,9 @@ public final class TokenAuthority {
     }
 
     /**
-     * Makes a key, and writes its public half as a key set (JWKS), with which brokers check tokens.
+     * Generates a key, and writes its public half as a key set (JWKS), with which brokers check tokens.
      *
-     * @param keySet file to write; its folder must be there
+     * @param keySet file to write; its folder must exist
      */
     public static TokenAuthority create(Path keySet) {
         try {

@@ -31,12 +31,12 @@ public final class TokenServer implements AutoCloseable {
         this.server = server;
     }
 
-    /** Starts one that knows a single client; its tokens are for a user of the client's id. */
+    /** Starts a server that knows a single client. Its tokens are for a user named after the client's id. */
     public static TokenServer start(TokenAuthority authority, String clientId, String secret) {
         return start(lifetime -> authority.token(clientId, lifetime), clientId, secret);
     }
 
-    /** Starts one whose tokens come from a function of their lifetime. */
+    /** Starts a server whose tokens come from a function of their lifetime. */
     public static TokenServer start(Function<Duration, String> issuer, String clientId, String secret) {
         try {
             HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -69,7 +69,7 @@ public final class TokenServer implements AutoCloseable {
         }
     }
 
-    /** Returns where tokens are fetched. */
+    /** Returns the URL of the token endpoint. */
     public String url() {
         return "http://" + server.getAddress().getHostString() + ":"
                 + server.getAddress().getPort() + "/token";
@@ -80,12 +80,12 @@ public final class TokenServer implements AutoCloseable {
         return issued.get();
     }
 
-    /** Sets how long tokens are valid that are issued from now on. */
+    /** Sets the lifetime of tokens that are issued from now on. */
     public void lifetime(Duration value) {
         lifetime = value;
     }
 
-    /** Sets the HTTP status of all answers from now on; 200 serves. */
+    /** Sets the HTTP status of all later responses; 200 issues tokens. */
     public void status(int value) {
         status = value;
     }

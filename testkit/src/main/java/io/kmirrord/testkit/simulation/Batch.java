@@ -18,7 +18,7 @@ final class Batch {
     final int producer;
     final String cluster;
 
-    /** Made by a cluster; {@code producer} is -1 outside of transactions. */
+    /** Created by a cluster; {@code producer} is -1 outside of transactions. */
     Batch(long offset, int epoch, Kind kind, int producer, String cluster) {
         this.offset = offset;
         this.epoch = epoch;

@@ -13,21 +13,21 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** No more faults: the desired state must be reached, with an operator who does what the failures say (I8). */
+/** The phase without faults, in which the desired state must be reached while an operator applies the remedies of the failures (I8). */
 final class Calm {
     private static final int ROUNDS = 3_000;
     private static final int ASSISTS = 8;
 
     private final Simulation simulation;
-    /** Stopped because the source lost data: the operator decides to empty the copy. */
+    /** Clusters that stopped because the source lost data, and whose mirror partition the operator decides to empty. */
     private final Set<SimCluster> startAgain = new HashSet<>();
 
     private final boolean writing;
     private int assists;
-    /** Clients have written once more: what only heals with data has healed. */
+    /** Whether clients have written again, so that everything that needs new data to recover has recovered. */
     private boolean traffic;
 
-    /** With {@code writing} clients write at first and once more before the end. */
+    /** If {@code writing} is set, clients write at the start and once more before the end. */
     Calm(Simulation simulation, boolean writing) {
         this.simulation = simulation;
         this.writing = writing;
@@ -61,7 +61,7 @@ final class Calm {
         throw new Violation("I8", "no calm after " + ROUNDS + " rounds: " + simulation);
     }
 
-    /** Goes on for a number of rounds without repairing anything. */
+    /** Continues for a number of rounds without repairing anything. */
     void goOn(int rounds) {
         for (int round = 0; round < rounds; round++) {
             round(round);
@@ -69,7 +69,7 @@ final class Calm {
         }
     }
 
-    /** Everybody does one thing; returns whether somebody had something to do. */
+    /** Lets every participant take one step; returns whether any had work to do. */
     private boolean round(int round) {
         boolean busy = false;
         for (SimDaemon daemon : simulation.daemons()) {

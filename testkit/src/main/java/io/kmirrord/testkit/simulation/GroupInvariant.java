@@ -7,8 +7,8 @@ import io.kmirrord.statemachine.StateName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * I5: a synced group offset lies in [log start, HW]; stopped, paused and local topics and active groups are untouched.
- * Derived from what the cluster holds, not from the decision under test.
+ * I5: a synced group offset is within [log start, HW]; stopped, paused and local topics and active groups are untouched. Derived from what
+ * the cluster holds, not from the decision under test.
  */
 final class GroupInvariant {
     private long highWatermark;
@@ -40,7 +40,8 @@ final class GroupInvariant {
                 "I5",
                 () -> "group synced for generation " + sync.generation() + ": " + cluster);
         Violation.unless(!cluster.group.active, "I5", () -> "an active group was synced: " + cluster);
-        // What moved after the decision is for the next round: the log start rises by retention, and a cut is followed.
+        // Changes after the decision are left to the next round: retention raises the log start, and the sync follows a
+        // truncation.
         boolean fell = sync.falls() != cluster.group.falls;
         boolean inLog = committed.offset() >= sync.situation().logStart()
                 && (committed.offset() <= cluster.highWatermark || fell);

@@ -9,7 +9,7 @@ import java.util.function.Function;
  *
  * @param round decides for the owner of the mirror
  * @param opening decides for a stop, before it opens the partition
- * @param fenced commits are refused once another has taken over the producer epoch; without only in mutants
+ * @param fenced whether commits are rejected once another owner has taken over the producer epoch; false only in mutants
  */
 public record GroupRules(
         Function<GroupOffset.Situation, GroupOffset> round,

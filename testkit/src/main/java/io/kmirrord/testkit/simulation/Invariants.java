@@ -21,9 +21,9 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * The invariants of hazards.md, as far as one partition and one consumer group without a real broker can show
- * them. I5 is {@link GroupInvariant}; I9 and I10 are checked where a cut or the log itself is touched, by {@link
- * SimBridge} and {@link StockLog}; I8 by {@link Calm}.
+ * The invariants of hazards.md, as far as one partition and one consumer group without a real broker can show them. I5 is
+ * {@link GroupInvariant}; I9 and I10 are checked where the log is truncated or otherwise changed, by {@link SimBridge} and
+ * {@link StockLog}; I8 by {@link Calm}.
  */
 final class Invariants {
     private final Map<SimCluster, Integer> lastLeaderEpoch = new HashMap<>();
@@ -52,7 +52,7 @@ final class Invariants {
         checkOpenedAt(cluster, leader);
     }
 
-    /** A start truncates without consent what lies between LMO and the recorded first client offset. */
+    /** A start truncates the offsets between LMO and the recorded first client offset without consent. */
     private static void checkOpenedAt(SimCluster cluster, SimLog log) {
         Recorded stop = cluster.open() && !cluster.hadUncleanElection
                 ? cluster.recorded().orElse(null)
@@ -68,7 +68,7 @@ final class Invariants {
         Violation.unless(!hidden, "I15", () -> "a client's record counts as the mark: " + cluster);
     }
 
-    /** One LME and LMO for every generation that ended, whoever wrote it. */
+    /** Every generation that ended has exactly one LME and LMO, regardless of which daemon wrote them. */
     private void checkPositions(SimCluster cluster) {
         if (cluster.stateLog.size() == checked) {
             return;
@@ -87,7 +87,7 @@ final class Invariants {
         }
     }
 
-    /** A log and its source agree, as the source sees it: then they must hold the same. */
+    /** If the source considers a log to be in agreement with its own, both must contain the same batches. */
     static void fetched(SimCluster cluster, SimLog log, SimLog source) {
         Violation.unless(
                 log.sameBelow(source, log.end()),
@@ -158,7 +158,7 @@ final class Invariants {
                 winner.memory().touch() != Touch.MIRRORED || local, "I7", () -> "LMO is not the border: " + cluster);
     }
 
-    /** A reader of what compaction leaves sees what everybody sees. */
+    /** A reader of the compacted records sees the same state as every other reader. */
     static void view(SimCluster cluster, long seed) {
         Random random = new Random(seed);
         Map<RecordKey, Integer> last = new HashMap<>();

@@ -13,7 +13,10 @@ import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The storage bridge of a cluster. An operation returns null when done, else why it was refused; then nothing changed. */
+/**
+ * The storage bridge of a cluster. An operation returns null on success. Otherwise it returns the reason for the rejection, and changes
+ * nothing.
+ */
 final class SimBridge {
     private final SimCluster cluster;
     private final SimOptions options;
@@ -122,7 +125,7 @@ final class SimBridge {
         return null;
     }
 
-    /** Returns the high watermark as far as it may go now: nobody else may come and move it. */
+    /** Advances the high watermark as far as possible and returns it, because no other event may advance it. */
     long highWatermark() {
         if (!options.passiveBridge()) {
             cluster.advance();

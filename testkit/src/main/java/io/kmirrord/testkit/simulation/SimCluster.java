@@ -38,7 +38,7 @@ final class SimCluster {
     final boolean[] alive = {true, true, true};
     /** LEO of each replica as the leader saw it last. */
     final long[] fetched = new long[BROKERS];
-    /** Until when the high watermark waits for a replica that left the ISR while its broker runs on (KIP-966). */
+    /** Until when the high watermark waits for a replica that left the ISR while its broker keeps running (KIP-966). */
     private final long[] awaitedUntilMs = new long[BROKERS];
 
     private final boolean[] logDirLost = new boolean[BROKERS];
@@ -53,15 +53,15 @@ final class SimCluster {
     boolean hadUncleanElection;
     int restores;
 
-    /** Null: never mirrored here, open. */
+    /** Null if the partition was never mirrored on this cluster, and is open. */
     @Nullable
     FenceSeen fence;
 
-    /** The only append right, 0 if there is none. */
+    /** The only token that permits appends; 0 if there is none. */
     long token;
 
     long tokens;
-    /** Followers that must fetch before appends go on, empty if no cut is pending. */
+    /** Followers that must fetch before appends continue; empty if no truncation is pending. */
     final Set<Integer> barrier = new TreeSet<>();
 
     /** Number of restarts of the log, and how many of them each replica has followed (hazards.md#returning-replica). */
@@ -262,7 +262,7 @@ final class SimCluster {
         }
     }
 
-    /** A broker's log directory fails and the broker runs on: other replicas take over, and its own comes back empty. */
+    /** A broker's log directory fails and the broker keeps running: other replicas take over, and its own comes back empty. */
     void loseLogDir(int broker) {
         if (alive[broker] && isr.size() > 1) {
             awaitedUntilMs[broker] = isr.contains(broker) ? clock.getAsLong() + REPLICA_LAG_MS : 0;

@@ -12,7 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The daemon beside a broker. What it knows dies with it. */
+/** The daemon beside a broker. Its in-memory state is lost when it dies. */
 final class SimDaemon {
     final SimCluster cluster;
     final int broker;
@@ -40,7 +40,7 @@ final class SimDaemon {
     /** A retry that is due at a true time. */
     record Timer(long atMs, EffectId id) {}
 
-    /** A fetcher and its one response under way. */
+    /** A fetcher and its single response in flight. */
     static final class Fetcher {
         final EffectId id;
         final int leaderEpoch;

@@ -169,7 +169,7 @@ final class SimEffects {
         }
     }
 
-    /** Ends the effect; only the last one with a result answers. */
+    /** Ends the effect; only the last one with a result responds. */
     private void done(SimDaemon daemon, @Nullable Event event) {
         daemon.effects.remove();
         daemon.tries = 0;
@@ -205,7 +205,7 @@ final class SimEffects {
 
     private static void persist(SimCluster cluster, Recorded recorded) {
         if (recorded.state() == StateName.PAUSED || recorded.state() == StateName.STOPPED) {
-            // What is reported as untouched must not be touched by a commit decided before
+            // An offset that is reported as untouched must not be changed by a commit that was decided earlier
             // (hazards.md#stale-group-offsets).
             cluster.group.initProducerId();
         }

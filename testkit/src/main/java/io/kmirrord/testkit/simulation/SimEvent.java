@@ -6,12 +6,11 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * One thing that happens. The numbers choose among what there is at that moment, so that an event means something in
- * every history.
+ * One event of a history. The numbers select among the options that exist at that moment, so that an event is meaningful in every history.
  */
 public record SimEvent(Kind kind, int a, int b) {
 
-    /** Kinds and how often they happen; those of groups are drawn apart. */
+    /** The kinds of events and their frequencies. Group events are drawn separately. */
     public enum Kind {
         /** A daemon carries out an effect, takes an event, or fetches. */
         DAEMON(260),
@@ -26,7 +25,7 @@ public record SimEvent(Kind kind, int a, int b) {
         DAEMON_WAKES(4),
         BROKER_DIES(1),
         BROKER_RETURNS(6),
-        /** A log directory fails under a broker that runs on; it returns empty. */
+        /** A log directory fails while its broker keeps running, and comes back empty. */
         LOG_DIR_FAILS(1),
         /** The clock of a daemon's host is set, by up to an hour. */
         CLOCK_STEPS(1),
@@ -57,7 +56,7 @@ public record SimEvent(Kind kind, int a, int b) {
     }
 
     private static final List<Kind> DRAW = draw();
-    /** So many events of a group's clients and of the owners of mirrors among so many others. */
+    /** The ratio of events of a group's clients and of the owners of mirrors to other events. */
     private static final int CLIENTS = 2;
 
     private static final int OWNERS = 4;
@@ -82,7 +81,7 @@ public record SimEvent(Kind kind, int a, int b) {
      */
     public static List<SimEvent> history(long seed, int length) {
         Random random = new Random(seed);
-        // Numbers of their own: without the events of groups, a seed's history is what it was before there were any.
+        // Uses a separate random source, so that group events do not change the other events of a seed's history.
         Random groups = new Random(~seed);
         List<SimEvent> events = new ArrayList<>(length);
         for (int i = 0; i < length; i++) {

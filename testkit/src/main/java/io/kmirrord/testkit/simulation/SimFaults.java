@@ -10,7 +10,7 @@ import java.util.Objects;
 
 /** Faults that may happen. */
 final class SimFaults {
-    /** Of retention: everything there is. */
+    /** The retention argument that expires all records of an open partition. */
     private static final int EXPIRED = 3;
 
     private static final long CLOCK_STEP_MS = 1_200_000;
@@ -44,7 +44,7 @@ final class SimFaults {
         simulation.leadershipChanged(cluster);
     }
 
-    /** An effect fails before it is done, or its answer is lost after. An announced state is lost. */
+    /** An effect fails before it is done, or its response is lost afterwards. An announced state is lost. */
     private void effectFails(SimDaemon daemon, boolean before) {
         daemon.announced.poll();
         Effect effect = daemon.effects.peek();
@@ -71,7 +71,7 @@ final class SimFaults {
         }
     }
 
-    /** A replica that lags becomes leader because the others are gone for a while. */
+    /** A replica that lags becomes leader because the others are temporarily down. */
     private static void uncleanElection(SimCluster cluster, int broker, int missing) {
         if (cluster.leader < 0 || cluster.leader == broker || !cluster.alive[broker]) {
             return;
@@ -87,7 +87,9 @@ final class SimFaults {
         cluster.electUnclean(broker);
     }
 
-    /** Removes old records; the last one stays, as the active segment does, but where clients write it expires at times too. */
+    /**
+     * Removes old records. The last one stays, as the active segment does, but on a cluster that clients write to it sometimes expires too.
+     */
     private static void retention(SimCluster cluster, int records) {
         SimLog log = cluster.leaderLog();
         if (log == null || log.batches().isEmpty()) {

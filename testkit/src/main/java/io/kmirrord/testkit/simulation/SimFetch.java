@@ -87,7 +87,7 @@ final class SimFetch {
                         core.settings().shrinkDelayMs(),
                         simulation.nowMs() + daemon.clockAheadMs);
         if (followed.mayStartAt() >= 0) {
-            // If the high watermark is not there yet, the next call asks again.
+            // If the high watermark has not reached that offset yet, the next call retries.
             bridge.setLogStart(log, Math.min(followed.mayStartAt(), log.end() - 1));
         } else if (followed.heldSinceMs() != memory.heldSinceMs()) {
             report(daemon, new Event.LogStartHeld(core.effectId(), followed.heldSinceMs(), followed.dueStart()));
@@ -125,7 +125,7 @@ final class SimFetch {
         }
     }
 
-    /** Reports what the source says of our end; true if nothing may be fetched there. */
+    /** Reports the source's verdict on the local log end; returns true if nothing may be fetched at that offset. */
     private boolean diverged(SimDaemon daemon, SimDaemon.Fetcher fetcher, SimLog log, SimLog source, SimCluster from) {
 
         EffectId id = fetcher.id;

@@ -5,7 +5,7 @@ import io.kmirrord.statemachine.GroupOffset;
 import io.kmirrord.statemachine.GroupOffset.Committed;
 import org.jspecify.annotations.Nullable;
 
-/** The consumer group of a cluster, as its coordinators keep it, and what its syncs have under way. */
+/** The consumer group of a cluster as its coordinators store it, and the in-flight commits of its syncs. */
 final class SimGroup {
     /** Null: nothing was committed. */
     @Nullable
@@ -15,10 +15,10 @@ final class SimGroup {
     @Nullable
     Sync synced;
 
-    /** It has members. */
+    /** Whether the group has members. */
     boolean active;
 
-    /** Lowest end that a cut has left to the log and that no sync has followed yet, -1 if there is none. */
+    /** The lowest log end after a truncation that no sync has followed yet; -1 if there is none. */
     long cutTo = -1;
 
     /** The number of times that the high watermark fell. */
@@ -38,10 +38,10 @@ final class SimGroup {
 
     /** The part of a daemon that owns the mirror, or believes so. */
     static final class Owner {
-        /** Of the transactional id {@code kmirrord-groups-<mirror>}; 0: to be initialised. */
+        /** The epoch of the transactional id {@code kmirrord-groups-<mirror>}; 0 if it must be initialised. */
         int producerEpoch;
 
-        /** A commit under way. */
+        /** A commit in flight. */
         @Nullable
         Sync pending;
 
@@ -57,7 +57,7 @@ final class SimGroup {
             lastSynced = offset;
         }
 
-        /** Begins a new owner, which does not know what the previous one synced. */
+        /** Starts a new owner, which does not know what the previous one synced. */
         void takesOver(int epoch) {
             producerEpoch = epoch;
             lastSynced = -1;
@@ -71,10 +71,10 @@ final class SimGroup {
     }
 
     /**
-     * A commit that was decided, and on what.
+     * A commit that was decided, and the basis of the decision.
      *
-     * @param situation what the owner had read
-     * @param falls of the high watermark until then
+     * @param situation the state that the owner had read
+     * @param falls how often the high watermark had fallen until then
      */
     record Sync(
             GroupOffset.Commit commit,
@@ -98,7 +98,7 @@ final class SimGroup {
         return epoch == producerEpoch;
     }
 
-    /** The log was cut and ends at an offset. */
+    /** Records that the log was truncated to an offset. */
     void cut(long end) {
         cutTo = cutTo < 0 ? end : Math.min(cutTo, end);
     }

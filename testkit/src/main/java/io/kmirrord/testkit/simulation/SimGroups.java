@@ -13,8 +13,8 @@ import io.kmirrord.statemachine.StopOffsets;
 import java.util.Objects;
 
 /**
- * The consumer group of both clusters: its clients, and the owners of the mirrors that carry its offset over. A round of
- * an owner is three events, so that anything may lie between: InitProducerId, the decision, the commit.
+ * The consumer group of both clusters: its clients, and the owners of the mirrors that sync its offset. A round of an owner is three
+ * events, so that any event can occur between them: InitProducerId, the decision, the commit.
  */
 final class SimGroups {
     private static final int ROUNDS = 8;
@@ -27,7 +27,9 @@ final class SimGroups {
         this.rules = rules;
     }
 
-    /** A member comes or goes, or somebody commits: anybody where clients write, else a member that reads the copy. */
+    /**
+     * A member joins or leaves, or a client commits: any client on a writable cluster, and otherwise a member that reads the mirror topic.
+     */
     void client(SimCluster cluster, int number) {
         SimGroup group = cluster.group;
         if (number % (group.active ? 2 : 8) == 0) {
@@ -59,7 +61,7 @@ final class SimGroups {
         return found;
     }
 
-    /** The owner of a mirror does one thing, or one that was the owner and does not know better. */
+    /** Runs one step of a mirror's owner, or of a former owner that does not know that it was replaced. */
     void sync(SimCluster asked, int number) {
         boolean first = busy(asked);
         SimCluster cluster = first ? asked : simulation.other(asked);
@@ -81,8 +83,8 @@ final class SimGroups {
                 }
             }
             default -> {
-                // A commit may be slow, so that a cut overtakes it; one that a stop may overtake waits until it wakes
-                // up.
+                // A commit may be slow, so that a truncation overtakes it. A commit that a stop may overtake waits
+                // until its owner wakes up.
                 boolean goesOn = number / 32 % 4 == 0 && cluster.isDesired(Desired.MIRRORING);
                 if (owner.pending == null || goesOn) {
                     step(cluster, owner);
@@ -91,7 +93,7 @@ final class SimGroups {
         }
     }
 
-    /** Returns whether a mirror may have offsets to carry over. */
+    /** Returns whether a mirror may have offsets to sync. */
     private static boolean busy(SimCluster cluster) {
         for (SimGroup.Owner owner : cluster.group.owners) {
             if (owner.pending != null) {
@@ -175,7 +177,7 @@ final class SimGroups {
         followCut(group, owner, situation);
     }
 
-    /** Records that a cut was followed, if it is still the one that was seen, in a transaction of the same id. */
+    /** Records that a truncation was followed, if it is still the one that was seen, in a transaction of the same id. */
     private static void followCut(SimGroup group, SimGroup.Owner owner, Situation situation) {
         if (situation.cutTo() < 0) {
             return;
@@ -187,7 +189,7 @@ final class SimGroups {
         }
     }
 
-    /** Runs the part of a stop before its fence opens. The owner's pending commits are refused from now on. */
+    /** Runs the part of a stop before its fence opens. The owner's pending commits are rejected from now on. */
     void beforeOpening(SimCluster cluster, long generation) {
         SimGroup group = cluster.group;
         group.initProducerId();
@@ -206,7 +208,7 @@ final class SimGroups {
         group.cutTo = -1;
     }
 
-    /** In the end the group is where it is at the source, capped by the log; or further, by a client of its own. */
+    /** In the end, the group's offset equals that on the source, capped by the log, unless a local client has committed a higher one. */
     void settle(SimCluster cluster) {
         SimGroup group = cluster.group;
         Committed source = simulation.other(cluster).group.committed;
@@ -220,7 +222,8 @@ final class SimGroups {
         }
         long start = Objects.requireNonNull(cluster.leaderLog()).start();
         long expected = Math.max(start, Math.min(source.offset(), cluster.highWatermark));
-        // Above the high watermark only if that fell; it is no reason to go back, since the records come again.
+        // The offset is above the high watermark only if the latter fell. That is no reason to rewind, because the
+        // records are replicated again.
         boolean settled = committed != null
                 && committed.offset() >= expected
                 && (group.synced == null || committed.offset() <= Math.max(expected, source.offset()));

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Log of a replica. */
 final class SimLog {
     private final List<Batch> batches = new ArrayList<>();
-    /** All that it ever held. */
+    /** All batches that the log has ever contained. */
     private final Set<Batch> held = new HashSet<>();
 
     private long start;
@@ -22,7 +22,7 @@ final class SimLog {
     /** Newest epoch of a log that retention emptied: its entry stays, at the log start. */
     private @Nullable EpochStart expired;
 
-    /** What a power loss leaves; null until the first flush. */
+    /** The log that survives a power loss; null until the first flush. */
     private @Nullable SimLog flushed;
 
     void flush() {
@@ -81,7 +81,7 @@ final class SimLog {
         expired = null;
     }
 
-    /** Returns what was removed. */
+    /** Returns the removed batches. */
     List<Batch> truncate(long offset) {
         int keep = batches.size();
         while (keep > 0 && batches.get(keep - 1).offset >= offset) {
@@ -101,7 +101,7 @@ final class SimLog {
         flush();
     }
 
-    /** As a replica is that lags: it ends behind a batch, never inside a gap. */
+    /** Makes the log that of a lagging replica: it ends after a batch, never inside a gap. */
     void lack(int offsets) {
         if (!truncate(end - offsets).isEmpty()) {
             end = batches.isEmpty() ? start : batches.get(batches.size() - 1).offset + 1;
@@ -157,7 +157,7 @@ final class SimLog {
         return epochs;
     }
 
-    /** As the leader-epoch cache of Kafka answers. */
+    /** Responds like Kafka's leader epoch cache. */
     EpochStart endOffsetFor(int epoch) {
         List<EpochStart> epochs = epochs();
         if (epochs.isEmpty() || epochs.get(epochs.size() - 1).epoch() < epoch) {
@@ -204,7 +204,7 @@ final class SimLog {
         return open;
     }
 
-    /** Returns whether both hold the same on a range, as far as both reach. */
+    /** Returns whether both logs have the same batches in a range, as far as both reach. */
     boolean sameBelow(SimLog other, long offset) {
         long from = Math.max(start, other.start);
         int mine = firstFrom(from);

@@ -8,7 +8,7 @@ import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.StateName;
 import java.util.Map;
 
-/** The operators of both clusters, who use only what mirrorctl offers. */
+/** The operators of both clusters, who use only the commands of mirrorctl. */
 final class SimOperator {
     private final Simulation simulation;
     private long generation;
@@ -86,7 +86,7 @@ final class SimOperator {
                         rewind));
     }
 
-    /** Agrees to what a partition refused to do by itself. */
+    /** Consents to an action that a partition would not take automatically. */
     void consent(SimCluster cluster) {
         cluster.desired()
                 .ifPresent(desired -> write(
@@ -94,7 +94,7 @@ final class SimOperator {
                         new DesiredState(desired.generation(), desired.revision() + 1, desired.state(), true, true)));
     }
 
-    /** Writes the desired state anew, as mirrorctl does. */
+    /** Rewrites the desired state, as mirrorctl does. */
     void recover(SimCluster cluster) {
         cluster.desired()
                 .ifPresent(desired -> write(

@@ -7,8 +7,8 @@ import io.kmirrord.statemachine.Machine;
  * Real and broken parts of a simulation.
  *
  * @param stepper the machine, or a mutant of it
- * @param trustingBridge the bridge refuses nothing, so that a broken machine can do harm; for mutants alone
- * @param repeatingFetcher the fetcher appends again what was appended, as if no answer had come; for mutants alone
+ * @param trustingBridge the bridge rejects nothing, so that a broken machine can do harm; for mutants alone
+ * @param repeatingFetcher the fetcher repeats an append, as if no response had arrived; for mutants alone
  * @param passiveBridge the bridge reads the high watermark and never moves it; for mutants alone
  * @param groups the sync of consumer groups, or a mutant of it
  * @param unmarked stops omit the mark where they can

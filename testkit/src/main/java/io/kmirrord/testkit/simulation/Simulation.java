@@ -17,7 +17,7 @@ import java.util.Objects;
 public final class Simulation {
     private static final CutLimits LIMITS = new CutLimits(12, Long.MAX_VALUE);
     static final long SHRINK_DELAY_MS = 20_000;
-    /** An announced state can land in one of so many turns of its daemon, so that the next effects usually overtake it. */
+    /** An announced state can be written in only one of this many turns of its daemon, so that the next effects usually overtake it. */
     private static final int SLOW_WRITER = 5;
 
     private static final RetryPolicy RETRY = new RetryPolicy(200, 1_000, 4, 0.2);
@@ -56,7 +56,7 @@ public final class Simulation {
     }
 
     /**
-     * Runs a history to its end, then until all is calm.
+     * Runs a history to its end, then without faults until the clusters settle.
      *
      * @throws Violation naming the invariant that did not hold
      */
@@ -101,7 +101,7 @@ public final class Simulation {
         invariants.get(1).check(b);
     }
 
-    /** Clients write at A first, and at B once it has been made writable; a few come too early. */
+    /** Clients write to A first, and to B once it has been made writable; a few come too early. */
     private void produce(SimCluster cluster, int number) {
         if (cluster.open() && (cluster == a || cluster.fence != null || number % 16 == 0)) {
             cluster.produce(Batch.Kind.DATA, -1);
@@ -147,7 +147,7 @@ public final class Simulation {
         }
     }
 
-    /** One thing that a daemon may do now; false if there is none. */
+    /** Runs one action that a daemon can take now; returns false if there is none. */
     boolean act(SimDaemon daemon, int choice) {
         if (daemon.asleep) {
             return false;
@@ -190,12 +190,12 @@ public final class Simulation {
         }
     }
 
-    /** Effects done so far, waiting counted. */
+    /** Returns the number of effects so far, including waits. */
     int effectsDone() {
         return effectsDone;
     }
 
-    /** Kills a daemon right after it has done its n-th effect, counted over all. */
+    /** Kills a daemon right after it has done its n-th effect, counted across all daemons. */
     void crashAfter(int count) {
         crashAfter = count;
     }

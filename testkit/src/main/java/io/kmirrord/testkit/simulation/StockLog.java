@@ -4,19 +4,18 @@ package io.kmirrord.testkit.simulation;
 import java.util.List;
 
 /**
- * The log of a stock broker in the hands of the bridge. The broker does whatever is requested, also what fails the thread
- * that asked, or its followers for good; that the bridge lets such a thing through is a violation of I10. A batch has
- * one record here, so a cut inside of one cannot be shown.
+ * The log of a stock broker as the bridge uses it. The broker executes every request, even one that fails the calling thread or permanently
+ * fails its followers. If the bridge lets such a request through, it violates I10. A simulated batch has one record, so a truncation inside
+ * a batch cannot be modelled.
  */
 final class StockLog {
 
     private StockLog() {}
 
     /**
-     * Appends as a follower does. Below the log end it throws UnexpectedAppendOffsetException; above it
-     * is a legal gap. A batch above the partition's leader epoch is skipped by every
-     * follower, in a loop without a pause. One below the newest epoch of the log takes entries out of the
-     * leader-epoch cache, so that replicas that part no longer find where (hazards.md#two-writers).
+     * Appends as a follower does. Below the log end it throws UnexpectedAppendOffsetException; above it is a legal gap. A batch above the
+     * partition's leader epoch is skipped by every follower, in a loop without a pause. One below the newest epoch of the log takes entries
+     * out of the leader-epoch cache, so that diverging replicas can no longer find the point of divergence (hazards.md#two-writers).
      */
     static void append(SimLog log, Batch batch, int leaderEpoch) {
         Violation.unless(
@@ -31,22 +30,22 @@ final class StockLog {
     }
 
     /**
-     * Cuts. At or below the log start, or where no epoch is left, the broker silently empties the log and its cache:
-     * the fetches of followers then fail before the leader notes them, and the barrier never passes
-     * (hazards.md#cut-without-an-epoch). Returns what was removed.
+     * Truncates the log. At or below the log start, or where no epoch is left, the broker silently empties the log and its cache: the
+     * fetches of followers then fail before the leader notes them, and the barrier never passes (hazards.md#cut-without-an-epoch). Returns
+     * the removed batches.
      */
     static List<Batch> truncate(SimLog log, long offset) {
         Violation.unless(keepsAnEpoch(log, offset), "I10", () -> "cut at " + offset + " empties the cache of " + log);
         return log.truncate(offset);
     }
 
-    /** Returns whether a cut is none, or leaves an epoch to tell the log by. */
+    /** Returns whether a truncation removes nothing, or leaves an epoch that identifies the log. */
     static boolean keepsAnEpoch(SimLog log, long offset) {
         return offset >= log.end()
                 || (offset > log.start() && log.epochs().stream().anyMatch(entry -> entry.startOffset() < offset));
     }
 
-    /** Moves the first offset. Above the high watermark it throws OffsetOutOfRangeException. */
+    /** Moves the log start offset. Above the high watermark it throws OffsetOutOfRangeException. */
     static void setLogStart(SimLog log, long highWatermark, long offset) {
         Violation.unless(
                 offset <= highWatermark,

@@ -11,12 +11,12 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageSizeAccumulator;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 
-/** Writes answers as brokers do. */
+/** Writes responses as brokers do. */
 public final class Answers {
 
     private Answers() {}
 
-    /** An answer with its length. */
+    /** Returns a response with its length prefix. */
     public static ByteBuf frame(int correlationId, ApiMessage body, short version) {
         short headerVersion = ApiMessageType.fromApiKey(body.apiKey()).responseHeaderVersion(version);
         ResponseHeaderData header = new ResponseHeaderData().setCorrelationId(correlationId);

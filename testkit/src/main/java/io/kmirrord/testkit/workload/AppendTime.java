@@ -4,7 +4,7 @@ package io.kmirrord.testkit.workload;
 import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 
-/** A topic whose source broker stamps the batches: the mirror must keep those stamps. */
+/** A topic whose source broker sets the timestamps of the batches. The mirror must keep those timestamps. */
 final class AppendTime implements Scenario {
 
     private static final int BATCHES = 10;

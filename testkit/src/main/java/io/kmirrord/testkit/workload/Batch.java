@@ -12,14 +12,14 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 
-/** Sends records together and waits for every answer. */
+/** Sends records together and waits for every response. */
 final class Batch {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(130);
 
     private Batch() {}
 
-    /** Sends the records and flushes. An acks=0 producer answers once the request is written to its socket. */
+    /** Sends the records and flushes. An acks=0 producer completes a send once the request is written to its socket. */
     static void send(Producer<byte[], byte[]> producer, List<ProducerRecord<byte[], byte[]>> records) {
         List<Future<RecordMetadata>> answers = new ArrayList<>(records.size());
         for (ProducerRecord<byte[], byte[]> record : records) {

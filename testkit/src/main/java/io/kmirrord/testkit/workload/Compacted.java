@@ -10,13 +10,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A compacted topic after its cleaner has passed: gaps, batches that lost some records, batches of count 0 that are kept
- * for their producer's sake, tombstones, aborted data gone and its marker still there.
+ * A compacted topic after its cleaner has passed: gaps, batches that lost some records, batches of count 0 that are kept to preserve their
+ * producer's state, tombstones, and markers whose aborted data was removed.
  *
- * <p>Segments end by the time of the records, not of the clock: each phase is stamped more than {@code segment.ms} after
- * the one before, and all lie a year ahead, as markers carry the broker's clock and would end a segment of older records.
- * The last phase lies in the active segment, which no cleaner touches. Afterwards the topic is set so that
- * nothing is cleaned any more and both sides of a comparison stand still; brokers before 2.3 have no such setting.
+ * <p>Segments end by the time of the records, not of the clock: each phase is stamped more than {@code segment.ms} after the one before,
+ * and all are a year in the future, as markers carry the broker's clock and would end a segment of older records. The last phase is in the
+ * active segment, which no cleaner touches. Afterwards the topic is set so that nothing is cleaned any more and both sides of a comparison
+ * stay unchanged; brokers before 2.3 have no such setting.
  */
 final class Compacted implements Scenario {
 
@@ -63,9 +63,9 @@ final class Compacted implements Scenario {
             for (int key = 0; key < KEYS; key += 10) {
                 context.write(main, range(context, partition, "key-", key, key + 10, true));
             }
-            // Nothing of it survives and no producer needs it: the whole batch becomes a gap.
+            // No record of this batch survives and no producer needs it, so the whole batch becomes a gap.
             context.write(plain, range(context, partition, "key-", 0, 10, true));
-            // Nothing of it survives, but it is the last one of its producer: it stays with a count of 0.
+            // No record of this batch survives, but it is its producer's last batch, so it stays with a count of 0.
             try (KafkaProducer<byte[], byte[]> last = context.producers().idempotent(Codec.GZIP)) {
                 context.write(last, range(context, partition, "key-", 10, 20, true));
             }

@@ -54,7 +54,7 @@ public final class ContinuousLoad implements AutoCloseable {
     }
 
     /**
-     * Ends the load and waits for all answers. Idempotent.
+     * Ends the load and waits for all responses. Idempotent.
      *
      * @throws WorkloadException if it does not end within three minutes
      */

@@ -25,7 +25,8 @@ final class EveryProducer implements Scenario {
                         context.producers().plain(codec, acks)) {
                     writeRounds(context, producer);
                 }
-                // The next producer has another connection: it must not overtake what acks=0 left on the way.
+                // The next producer has another connection, and must not overtake the acks=0 records that are still in
+                // flight.
                 context.awaitEndOffsets();
             }
             try (KafkaProducer<byte[], byte[]> producer = context.producers().idempotent(codec)) {

@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicPartition;
  * nothing else. Reads the whole partitions of the load, whose logs must start at 0.
  *
  * @param checked records read
- * @param problems one sentence each; empty if all is well
+ * @param problems one sentence each; empty if there are none
  */
 public record LoadAudit(long checked, List<String> problems) {
 
@@ -30,7 +30,7 @@ public record LoadAudit(long checked, List<String> problems) {
         return problems.isEmpty();
     }
 
-    /** Reads with both isolation levels, up to the offsets that the cluster answers now. */
+    /** Reads with both isolation levels, up to the offsets that the cluster currently reports. */
     public static LoadAudit check(ClusterReader reader, LoadResult load) {
         List<String> problems = new ArrayList<>();
         long checked = 0;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A producer that is replaced when it fails for good. Confined to the thread of its load. */
+/** A producer that is replaced after a fatal error. Confined to the thread of its load. */
 final class LoadProducer {
 
     private static final Logger LOG = LoggerFactory.getLogger(LoadProducer.class);
@@ -34,7 +34,7 @@ final class LoadProducer {
         this.spec = spec;
     }
 
-    /** Writes records and waits for their answers; in one transaction if the load is transactional. */
+    /** Writes records and waits for their responses; in one transaction if the load is transactional. */
     Outcome write(List<ProducerRecord<byte[], byte[]>> records, boolean commit) {
         boolean transactional = spec.recordsPerTransaction() > 0;
         List<Sent> sent = new ArrayList<>();

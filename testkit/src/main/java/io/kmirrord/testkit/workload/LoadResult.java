@@ -10,7 +10,7 @@ import java.util.Set;
  * Result of a load.
  *
  * @param acknowledged every record whose acknowledgement arrived, in the order of arrival
- * @param inDoubt keys of records whose sending failed or whose transaction did not end: they may be there or not, once
+ * @param inDoubt keys of records whose sending failed or whose transaction did not end: each is in the log at most once
  */
 public record LoadResult(LoadSpec spec, List<Sent> acknowledged, Set<String> inDoubt) {
 
@@ -20,7 +20,7 @@ public record LoadResult(LoadSpec spec, List<Sent> acknowledged, Set<String> inD
     }
 
     /**
-     * Returns what several loads with different seeds did to one topic.
+     * Returns the combined result of several loads with different seeds on one topic.
      *
      * @throws IllegalArgumentException if there is none, or they differ in topic or partitions, or share a seed
      */

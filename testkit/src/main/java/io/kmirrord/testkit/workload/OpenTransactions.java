@@ -7,9 +7,8 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
- * Transactions that interleave. Partition 0: all ended. Partition 1: one in flight, with committed and aborted ones
- * behind it. Partition 2: two in flight and plain records. Those in flight stay open until brokers give up on them, 15
- * minutes later.
+ * Transactions that interleave. Partition 0: all ended. Partition 1: one in flight, with committed and aborted ones after it. Partition 2:
+ * two in flight and plain records. Those in flight stay open until the brokers time them out, 15 minutes later.
  */
 final class OpenTransactions implements Scenario {
 
@@ -39,7 +38,7 @@ final class OpenTransactions implements Scenario {
         }
     }
 
-    /** Two transactions overlap in partition 0 and end in the order of their begin. */
+    /** Two transactions overlap in partition 0 and end in the order in which they started. */
     private static void interleaved(
             ScenarioContext context,
             KafkaProducer<byte[], byte[]> first,
@@ -55,7 +54,7 @@ final class OpenTransactions implements Scenario {
         context.end(second, !commitFirst, ofSecond);
     }
 
-    /** Writes into a transaction and walks away: only a close without grace sends no abort. */
+    /** Writes to a transaction and abandons it: only a close with a zero timeout sends no abort. */
     private static void leaveOpen(ScenarioContext context, String id, int... partitions) {
         KafkaProducer<byte[], byte[]> producer = transactional(context, id);
         try {

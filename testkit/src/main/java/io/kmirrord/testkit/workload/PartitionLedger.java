@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.testkit.workload;
 
-/** Counts what a partition must hold. Confined to the thread that writes the workload. */
+/** Counts the expected contents of a partition. Confined to the thread that writes the workload. */
 final class PartitionLedger {
 
     private final int partition;
@@ -15,7 +15,7 @@ final class PartitionLedger {
         this.partition = partition;
     }
 
-    /** Counts records that no open transaction holds. */
+    /** Counts records that are not in an open transaction. */
     void wrote(long count, boolean readableWhenCommitted) {
         end += count;
         records += count;

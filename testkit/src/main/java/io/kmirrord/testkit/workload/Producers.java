@@ -10,8 +10,8 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * Makes producers whose batches end where the caller flushes: nothing is sent before, so that the same calls make the
- * same batches (as long as a batch stays below 1 MiB).
+ * Creates producers whose batches end where the caller flushes. Nothing is sent earlier, so the same calls produce the same batches (as
+ * long as a batch stays below 1 MiB).
  */
 final class Producers {
 

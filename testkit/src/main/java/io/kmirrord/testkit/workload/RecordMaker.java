@@ -9,7 +9,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
-/** Makes records of one topic from a seeded random source. Confined to the thread that writes the workload. */
+/** Generates records of one topic from a seeded random source. Confined to the thread that writes the workload. */
 final class RecordMaker {
 
     private static final int MAX_VALUE_BYTES = 400;
@@ -53,7 +53,7 @@ final class RecordMaker {
         return new ProducerRecord<>(topic, partition, timestampMs, key, value);
     }
 
-    /** Timestamps go on from here. */
+    /** Continues the timestamps from the given time. */
     void moveTo(long timestampMs) {
         timestamp = timestampMs;
     }

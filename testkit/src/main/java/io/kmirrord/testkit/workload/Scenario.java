@@ -2,8 +2,8 @@
 package io.kmirrord.testkit.workload;
 
 /**
- * One topic of the workload. An implementation writes through the {@link ScenarioContext} alone, which counts along, and
- * draws everything that varies from its random source.
+ * One topic of the workload. An implementation writes through the {@link ScenarioContext} only, which counts the records, and draws
+ * everything that varies from its random source.
  */
 interface Scenario {
 
@@ -13,7 +13,7 @@ interface Scenario {
     /**
      * Writes the topic, which exists and has leaders.
      *
-     * @throws WorkloadException if a record is refused or a condition does not come true in time
+     * @throws WorkloadException if a record is rejected or a condition is not met in time
      */
     void write(ScenarioContext context);
 }

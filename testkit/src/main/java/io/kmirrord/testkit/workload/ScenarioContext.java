@@ -20,7 +20,7 @@ import org.apache.kafka.common.TopicPartition;
 /** Producers and admin clients of a scenario. Confined to the thread that writes the workload. */
 final class ScenarioContext {
 
-    /** Two rounds of a cleaner that looks every 15 s, and time for the work. */
+    /** Two rounds of a log cleaner that checks every 15 s, plus time for the cleaning. */
     private static final Duration CLEANER_TIMEOUT = Duration.ofSeconds(90);
 
     private final WorkloadSpec spec;
@@ -100,7 +100,7 @@ final class ScenarioContext {
         end(producer, commit, records);
     }
 
-    /** Writes records to the transaction under way, which will end as requested. */
+    /** Writes records to the ongoing transaction, which will end as requested. */
     void writeToTransaction(
             Producer<byte[], byte[]> producer, List<ProducerRecord<byte[], byte[]>> records, boolean commit) {
         Batch.send(producer, records);
@@ -108,8 +108,8 @@ final class ScenarioContext {
     }
 
     /**
-     * Ends the transaction of these records and waits for the marker of each partition: coordinators write them after
-     * they have answered, and what comes next must not overtake them.
+     * Ends the transaction of these records and waits for the marker of each partition. Coordinators write the markers after they respond,
+     * and later records must not overtake them.
      */
     void end(KafkaProducer<byte[], byte[]> producer, boolean commit, List<ProducerRecord<byte[], byte[]>> records) {
         if (commit) {
@@ -127,14 +127,14 @@ final class ScenarioContext {
         records.forEach(record -> ledger(record.partition()).wrote(1, committed));
     }
 
-    /** Waits until the broker's end offsets are those counted: acks=0 and markers arrive after their answer. */
+    /** Waits until the broker's end offsets match the counts: acks=0 records and markers arrive after the client's call completes. */
     void awaitEndOffsets() {
         for (int partition = 0; partition < plan.partitions(); partition++) {
             admin.awaitEndOffset(partition(partition), ledger(partition).end());
         }
     }
 
-    /** Waits until each key stands once at most below an offset: the cleaner has passed up to there. */
+    /** Waits until each key appears at most once below an offset, which shows that the log cleaner has reached it. */
     void awaitCleaned(int partition, long below) {
         if (!Poll.until(CLEANER_TIMEOUT, () -> cleaned(partition, below))) {
             throw new WorkloadException("The cleaner of " + partition(partition) + " did not pass up to offset " + below

@@ -25,12 +25,12 @@ import org.apache.kafka.common.errors.LeaderNotAvailableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** Admin client of the workload, with answers awaited. Thread-safe. */
+/** The workload's admin client, which waits for each response. Thread-safe. */
 final class TopicAdmin implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    /** Only brokers from 3.6 know it, and only those from 4.0 refuse future timestamps without it. */
+    /** Only brokers from 3.6 know this config, and only those from 4.0 reject future timestamps without it. */
     private static final String FUTURE_TIMESTAMPS = "message.timestamp.after.max.ms";
 
     private final Admin admin;
@@ -44,7 +44,7 @@ final class TopicAdmin implements AutoCloseable {
         this.admin = Admin.create(client);
     }
 
-    /** Creates the topic and waits for its leaders. Any timestamp is accepted by it. */
+    /** Creates the topic and waits for its leaders. The topic accepts any timestamp. */
     void create(TopicPlan plan, short replicationFactor) {
         Map<String, String> configs = new HashMap<>(plan.configs());
         configs.put(FUTURE_TIMESTAMPS, Long.toString(Long.MAX_VALUE));
@@ -67,9 +67,9 @@ final class TopicAdmin implements AutoCloseable {
     }
 
     /**
-     * Waits until the end of the log is at an offset.
+     * Waits until the log end reaches an offset.
      *
-     * @throws WorkloadException if it is not within a minute, with the offset that it is at
+     * @throws WorkloadException with the actual offset, if that takes more than a minute
      */
     void awaitEndOffset(TopicPartition partition, long expected) {
         if (!Poll.until(

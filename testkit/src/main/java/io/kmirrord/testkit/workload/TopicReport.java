@@ -8,7 +8,7 @@ import java.util.Map;
  * A topic that was written.
  *
  * @param scenario which kind of batches it holds
- * @param configs topic configs as they stand when the workload is complete
+ * @param configs topic configs at the time when the workload is complete
  * @param partitions in order
  */
 public record TopicReport(

@@ -9,7 +9,7 @@ final class Topics {
 
     private Topics() {}
 
-    /** A topic that neither time nor size shortens, whatever its timestamps. */
+    /** Returns a topic without time or size retention, regardless of its timestamps. */
     static TopicPlan keepForever(String name, int partitions) {
         return keepForever(name, partitions, Map.of());
     }

@@ -3,7 +3,7 @@ package io.kmirrord.testkit.workload;
 
 import org.apache.kafka.clients.producer.KafkaProducer;
 
-/** Logs without a beginning or without anything: partition 0 starts inside a batch, 1 is deleted whole, 2 is empty. */
+/** Trimmed and empty logs: partition 0 starts inside a batch, all records of partition 1 are deleted, and partition 2 is empty. */
 final class Trimmed implements Scenario {
 
     private static final int BATCHES = 10;

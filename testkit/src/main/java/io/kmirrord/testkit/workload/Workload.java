@@ -18,7 +18,6 @@ public final class Workload {
 
     private static Map<String, Scenario> scenarios() {
         Map<String, Scenario> scenarios = new LinkedHashMap<>();
-        // The cleaner needs the longest: what is written while it works is written first.
         scenarios.put("producers", new EveryProducer());
         scenarios.put("transactions", new OpenTransactions());
         scenarios.put("shapes", new Shapes());
@@ -50,13 +49,13 @@ public final class Workload {
     }
 
     /**
-     * Creates the topics, which must not exist, and writes them. Returns when the cluster's end offsets are as reported
-     * and its cleaner has passed where it must.
+     * Creates the topics, which must not exist, and writes them. Returns when the cluster's end offsets are as reported and its log cleaner
+     * has compacted the expected ranges.
      *
      * @param client addresses and security settings, for Kafka's clients
      * @param names scenarios to write
      * @param progress called with the name of each scenario before it is written
-     * @throws WorkloadException if a record is refused or something does not come true in time
+     * @throws WorkloadException if a record is rejected or a condition is not met in time
      */
     public static List<TopicReport> write(
             Map<String, Object> client, WorkloadSpec spec, List<String> names, Consumer<String> progress) {

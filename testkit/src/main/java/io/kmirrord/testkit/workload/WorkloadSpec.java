@@ -8,7 +8,7 @@ import java.time.Instant;
  *
  * @param topicPrefix first part of every topic name
  * @param seed decides every key, value, header and size
- * @param now what timestamps are reckoned from; the same instant and seed give the same records
+ * @param now the base of the timestamps; the same instant and seed give the same records
  * @param replicationFactor of the topics, 1 to the number of brokers
  * @param largeRecordBytes size of the large records, 1 KiB to 100 MiB
  * @param bulkBytes size of the topic of plain volume, 0 for none

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Three combined brokers of the newest line, two log dirs each. */
+/** Three combined brokers of the newest Kafka version, two log dirs each. */
 @Tag("tools")
 final class KafkaClusterIT {
     @RegisterExtension
@@ -30,7 +30,7 @@ final class KafkaClusterIT {
     }
 
     @Test
-    void recordsComeBackAfterTheLeaderWasKilledAndRestarted() throws Exception {
+    void recordsAreReadableAfterTheLeaderWasKilledAndRestarted() throws Exception {
         RoundTrip.createTopic(cluster, "kill", 3);
         RoundTrip.produce(cluster, "kill", "before");
         var leader = cluster.node(leaderOf("kill"));
@@ -44,7 +44,7 @@ final class KafkaClusterIT {
     }
 
     @Test
-    void aPausedBrokerDoesNotAnswerUntilResumed() {
+    void aPausedBrokerDoesNotRespondUntilResumed() {
         var node = cluster.node(3);
         node.pause();
         try {
@@ -57,7 +57,7 @@ final class KafkaClusterIT {
     }
 
     @Test
-    void aStoppedBrokerShutsDownInOrderAndComesBack() throws Exception {
+    void aStoppedBrokerShutsDownCleanlyAndRestarts() throws Exception {
         var node = cluster.node(2);
         assertThat(node.stop()).isTrue();
         assertThat(Files.readString(node.logFile())).contains("shut down completed");
@@ -103,7 +103,7 @@ final class KafkaClusterIT {
     }
 
     @Test
-    void agentsTravelInTheVariableOfAnOperatorsDropIn() {
+    void agentsArePassedInTheSameVariableAsInAnOperatorsDropIn() {
         var missing = Path.of("no-such-agent.jar");
         assertThatThrownBy(() -> cluster.addBroker(options -> options.agent(missing, node -> "")))
                 .hasMessageContaining("no agent jar at")

@@ -18,7 +18,7 @@ final class KafkaVersionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "4", "4.4", "4.4.0.1", "4.x.0", "banana"})
-    void whatIsNoVersionIsNamedWithExamples(String text) {
+    void anInvalidVersionIsReportedWithExamples(String text) {
         assertThatThrownBy(() -> KafkaVersion.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("'" + text + "'")
@@ -27,7 +27,7 @@ final class KafkaVersionTest {
 
     @ParameterizedTest
     @CsvSource({"4.4.0,2.13,false,true", "3.9.2,2.13,false,false", "3.2.3,2.13,true,false", "2.1.1,2.12,true,false"})
-    void eachLineIsRunAsItsTimeDid(String text, String scala, boolean zooKeeper, boolean log4j2) {
+    void eachVersionRunsWithTheComponentsOfItsRelease(String text, String scala, boolean zooKeeper, boolean log4j2) {
         var version = KafkaVersion.parse(text);
         assertThat(version.scala()).isEqualTo(scala);
         assertThat(version.needsZooKeeper()).isEqualTo(zooKeeper);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each old line serves as a source: KRaft where it can, ZooKeeper below. */
+/** Each old Kafka version serves as a source: on KRaft where possible, and otherwise on ZooKeeper. */
 @Tag("tools")
 final class OldSourcesIT {
     @RegisterExtension
@@ -23,7 +23,7 @@ final class OldSourcesIT {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void aSingleBrokerKeepsItsRecordsOverAKill(KafkaVersion version) throws Exception {
+    void aSingleBrokerKeepsItsRecordsAcrossAKill(KafkaVersion version) throws Exception {
         try (var cluster =
                 CLUSTERS.start("source-" + version, KafkaCluster.builder().version(version))) {
             RoundTrip.createTopic(cluster, "t", 1);

@@ -34,7 +34,7 @@ final class RoundTrip {
         }
     }
 
-    /** The first {@code count} values of partition 0, or what was read after a minute. */
+    /** Returns the first {@code count} values of partition 0, or those that were read within a minute. */
     static List<String> consume(KafkaCluster cluster, String topic, int count) {
         Map<String, Object> config = Map.of("bootstrap.servers", cluster.bootstrapServers());
         try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {

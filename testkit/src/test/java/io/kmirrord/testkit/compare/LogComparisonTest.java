@@ -68,7 +68,7 @@ class LogComparisonTest {
     }
 
     @Test
-    void aFlippedByteIsFoundAtItsPlaceAndItsCrcDoesNotFit() throws IOException {
+    void aFlippedByteIsFoundAtItsPositionAndFailsTheCrc() throws IOException {
         change(right, 20, bytes -> bytes[BATCH + 70] ^= 1);
 
         Difference difference = only(compare());
@@ -161,7 +161,7 @@ class LogComparisonTest {
     }
 
     @Test
-    void aShorterLogIsADifferenceUnlessTheMinimumIsAskedFor() throws IOException {
+    void aShorterLogIsADifferenceUnlessTheMinimumIsRequested() throws IOException {
         Files.write(right.resolve(SegmentWriter.name(20)), slice(read(right, 20), 0, 3));
 
         Difference difference = only(compare());
@@ -237,7 +237,7 @@ class LogComparisonTest {
         assertThat(epochsOf(8)).as("it begins inside of a batch").isEqualTo("[3=8]");
     }
 
-    /** What the checkpoint 0=0, 3=10 says about batches of five records. */
+    /** Returns the entries of the checkpoint 0=0, 3=10 for batches of five records. */
     private String epochsOf(long... baseOffsets) throws IOException {
         long[] lastOffsets = LongStream.of(baseOffsets).map(base -> base + 4).toArray();
         return EpochCheckpoint.read(right).of(baseOffsets, lastOffsets).toString();

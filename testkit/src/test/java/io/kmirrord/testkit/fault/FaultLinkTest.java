@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 class FaultLinkTest {
 
-    /** How long a test waits for what must not come. */
+    /** How long a test waits for data that must not arrive. */
     private static final int SILENCE_MS = 300;
 
     private static final Set<Direction> BOTH = Set.of(Direction.values());
@@ -97,7 +97,7 @@ class FaultLinkTest {
     }
 
     @Test
-    void aCutEndsBothSidesInOrderAndNewConnectionsAreAccepted() throws Exception {
+    void closingEndsBothSidesGracefullyAndNewConnectionsAreAccepted() throws Exception {
         Socket client = connect();
         echo(client, 1);
 
@@ -124,7 +124,7 @@ class FaultLinkTest {
     }
 
     @Test
-    void halfOpenSwallowsBothDirectionsAndTheEndUntilHealed() throws Exception {
+    void halfOpenBlocksBothDirectionsAndTheCloseUntilHealed() throws Exception {
         Socket client = connect();
         echo(client, 1);
         link.halfOpen(BOTH);
@@ -203,7 +203,7 @@ class FaultLinkTest {
     }
 
     @Test
-    void whatTheServerSentBeforeItsEndStillArrives() throws Exception {
+    void bytesThatTheServerSentBeforeClosingStillArrive() throws Exception {
         Socket client = connect();
         echo(client, 1);
         link.change(now -> now.withDelay(Duration.ofMillis(100)));

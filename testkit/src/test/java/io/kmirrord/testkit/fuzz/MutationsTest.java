@@ -26,7 +26,7 @@ class MutationsTest {
     }
 
     @Test
-    void givesTheSameForTheSameSeed() {
+    void givesTheSameOutputForTheSameSeed() {
         assertThat(Mutations.of(VALID, new SplittableRandom(7)))
                 .isEqualTo(Mutations.of(VALID, new SplittableRandom(7)));
     }

@@ -28,7 +28,7 @@ final class FreePortsTest {
     }
 
     @Test
-    void noPortIsGivenTwiceBeforeAllWere() {
+    void noPortIsReusedBeforeAllWereHandedOut() {
         var random = new Random();
         var ports = Stream.generate(() -> FreePorts.pick(1, random).get(0))
                 .limit(100)

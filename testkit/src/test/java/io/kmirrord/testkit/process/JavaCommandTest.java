@@ -21,7 +21,7 @@ final class JavaCommandTest {
     }
 
     @Test
-    void optionsStandBeforeTheMainClassAndArgumentsBehind() {
+    void optionsPrecedeTheMainClassAndArgumentsFollowIt() {
         var spec = command()
                 .heapMb(64)
                 .jvmOption("-Da=b")

@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 final class PortBlockTest {
-    /** Two blocks that nobody else asks for. */
+    /** Two blocks that no other test requests. */
     private static final int LOWEST = 1;
 
     private static final int HIGHEST = 2 * PortBlock.SIZE;
 
     @Test
-    void anotherJvmGetsWhatThisOneHasNotAndEverythingWhenNothingIsLeft() throws Exception {
+    void anotherJvmGetsTheRemainingBlockOrAllPortsIfNoBlockIsLeft() throws Exception {
         PortBlock mine = PortBlock.take(LOWEST, HIGHEST);
         int otherFirst = mine.first() == LOWEST ? LOWEST + PortBlock.SIZE : LOWEST;
         Process other = new ProcessBuilder(

@@ -30,7 +30,7 @@ final class SupervisedProcessTest {
     }
 
     @Test
-    void argumentsAndVariablesArriveUnread() throws Exception {
+    void argumentsAndVariablesArePassedVerbatim() throws Exception {
         var odd = "a b'c\"d$(e)*";
         var spec = new ProcessSpec(
                 "echo", List.of("sh", "-c", "echo \"$0|$ODD\"", odd), Map.of("ODD", odd), dir, dir.resolve("log"));
@@ -41,7 +41,7 @@ final class SupervisedProcessTest {
     }
 
     @Test
-    void aKilledProcessIsGoneWhenKillReturns() {
+    void aKilledProcessHasExitedWhenKillReturns() {
         var process = SupervisedProcess.start(Sleeper.spec(dir, "sleep", "600"));
         assertThat(process.isAlive()).isTrue();
         process.kill();
@@ -66,7 +66,7 @@ final class SupervisedProcessTest {
     }
 
     @Test
-    void stopAsksFirstAndKillsAfterTheGrace() {
+    void stopSendsSigtermFirstAndKillsAfterTheGracePeriod() {
         var obedient = SupervisedProcess.start(Sleeper.spec(dir, "sleep", "600"));
         assertThat(obedient.stop(SOON)).isTrue();
         assertThat(obedient.exitCode()).hasValue(128 + 15);
@@ -91,7 +91,7 @@ final class SupervisedProcessTest {
     }
 
     @Test
-    void aSignalToADeadProcessIsRefusedWithItsLog() {
+    void aSignalToADeadProcessIsRejectedWithItsLog() {
         var process = SupervisedProcess.start(Sleeper.spec(dir, "true"));
         assertThat(process.awaitExit(SOON)).isTrue();
         assertThatThrownBy(process::pause)

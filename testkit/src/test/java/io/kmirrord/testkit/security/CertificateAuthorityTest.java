@@ -28,7 +28,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
-    void issuesWhatItsTrustStoreVerifies() throws Exception {
+    void issuesCertificatesThatItsTrustStoreVerifies() throws Exception {
         CertificateAuthority authority = CertificateAuthority.create(dir);
         X509Certificate broker = first(authority.issue("broker", "dns:localhost", "ip:127.0.0.1"), "broker");
         X509Certificate root;
@@ -42,7 +42,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
-    void issuesExpiredOnesAndReplacesThem() throws Exception {
+    void issuesExpiredCertificatesAndReplacesThem() throws Exception {
         CertificateAuthority authority = CertificateAuthority.create(dir);
         X509Certificate ended = first(authority.issueExpired("old", "dns:localhost"), "old");
         assertThatThrownBy(ended::checkValidity).isInstanceOf(CertificateExpiredException.class);

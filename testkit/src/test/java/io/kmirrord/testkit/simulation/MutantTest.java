@@ -28,8 +28,8 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /**
- * A machine that is broken on purpose is caught, by the invariant that it breaks. I5 and I10 lie outside of the machine:
- * there it is the sync of groups that is broken, and the bridge.
+ * A deliberately broken state machine is caught by the invariant that it violates. I5 and I10 are outside the machine, so their mutants
+ * break the group sync and the bridge.
  */
 final class MutantTest {
     private static final int MAX_HISTORIES = 6_000;
@@ -60,7 +60,7 @@ final class MutantTest {
         throw new AssertionError(MAX_HISTORIES + " histories did not catch the mutant of " + invariant + " " + words);
     }
 
-    /** Leaves out an effect and goes on as if it had been done. */
+    /** Leaves out an effect and continues as if it had been done. */
     private static Stepper without(Class<? extends Effect> left, Function<EffectId, Event> answer) {
         return (state, event, now) -> {
             Step step = Machine.step(state, event, now);
@@ -101,7 +101,7 @@ final class MutantTest {
         caught("I2", new SimOptions(MutantTest::notRaising, true));
     }
 
-    /** Takes the source's leader epoch for lower than any, so that its own need not be raised. */
+    /** Treats the source's leader epoch as lower than any other, so that the destination's epoch need not be raised. */
     private static Step notRaising(PartitionState state, Event event, Now now) {
         return event instanceof Event.PositionRead it
                 ? Machine.step(
@@ -162,17 +162,17 @@ final class MutantTest {
         caught("I5", "group synced to", SimOptions.syncing(mutant));
     }
 
-    /** The owner decides and falls asleep, the partition stops, the owner wakes up (hazards.md#stale-group-offsets). */
+    /** The owner decides and then stalls, the partition stops, and the owner resumes (hazards.md#stale-group-offsets). */
     @Test
-    void i5CommitsToAStoppedPartitionBecauseNobodyFencedTheOwner() {
+    void i5CommitsToAStoppedPartitionBecauseTheOwnerWasNotFenced() {
         GroupRules mutant = new GroupRules(GroupOffset::decide, GroupOffset::beforeOpening, false);
         caught("I5", "while the state is STOPPED", SimOptions.syncing(mutant));
         caught("I5", "while the state is PAUSED", SimOptions.syncing(mutant));
     }
 
-    /** The log was cut and nobody had synced since (hazards.md#stale-group-offsets). */
+    /** The log was truncated, and no sync has run since (hazards.md#stale-group-offsets). */
     @Test
-    void i5OpensWithAGroupAboveACut() {
+    void i5OpensWithAGroupAboveATruncation() {
         GroupRules mutant = new GroupRules(GroupOffset::decide, now -> new GroupOffset.Leave(Reason.WITHIN_LOG), true);
         caught("I5", "skips what follows", SimOptions.syncing(mutant));
     }
@@ -253,7 +253,7 @@ final class MutantTest {
     }
 
     @Test
-    void i9CutsWithoutSaving() {
+    void i9TruncatesWithoutASalvage() {
         caught("I9", (state, event, now) -> {
             boolean measured = event instanceof Event.CutMeasured
                     && state instanceof Preparing it
@@ -291,7 +291,7 @@ final class MutantTest {
         caught("I10", "above the high watermark", new SimOptions(Machine::step, true));
     }
 
-    /** Does as a cut what must be done as a restart (hazards.md#cut-without-an-epoch). */
+    /** Truncates where the log must be restarted (hazards.md#cut-without-an-epoch). */
     private static Step cutting(PartitionState state, Event event, Now now) {
         Step step = Machine.step(state, event, now);
         List<Effect> effects = step.effects().stream()
@@ -303,17 +303,17 @@ final class MutantTest {
     }
 
     @Test
-    void i10CutsWhereOnlyARestartIsSafe() {
+    void i10TruncatesWhereOnlyARestartIsSafe() {
         caught("I10", "empties the cache", new SimOptions(MutantTest::cutting, true));
     }
 
     @Test
-    void aBridgeThatChecksRefusesWhatWouldFailTheBroker() {
+    void aValidatingBridgeRejectsRequestsThatWouldFailTheBroker() {
         refused(new SimOptions(MutantTest::cutting, false));
         refused(repeating(false));
     }
 
-    /** The mutants that harm a broker through a bridge that trusts them get no further here, and that is all. */
+    /** The mutants that harm a broker through a trusting bridge are merely blocked by a validating one. */
     private static void refused(SimOptions options) {
         for (int seed = 0; seed < 100; seed++) {
             Violation violation = Shrinker.violation(SimEvent.history(seed, LENGTH), options);
@@ -324,7 +324,7 @@ final class MutantTest {
     }
 
     @Test
-    void aFailingHistoryIsShrunkToWhatMatters() {
+    void aFailingHistoryIsShrunkToTheRelevantEvents() {
         SimOptions mutant = new SimOptions(without(Effect.PutMark.class, id -> new Event.MarkPut(id, 0)), false);
         int seed = 0;
         while (Shrinker.violation(SimEvent.history(seed, LENGTH), mutant) == null) {

@@ -21,7 +21,7 @@ final class OffsetGapSimulationTest {
     private static final long GAP = OffsetGaps.MIN;
 
     @Test
-    void everyHistoryHoldsTheInvariants() {
+    void everyHistorySatisfiesTheInvariants() {
         int[] gaps = {0};
         Stepper counting = (state, event, now) -> {
             if (event instanceof Event.MarkPut put && put.gap() >= GAP) {

@@ -21,7 +21,7 @@ final class PowerLossSimulationTest {
     private static final int ROUNDS = 150;
 
     @Test
-    void everyHistoryHoldsTheInvariants() {
+    void everyHistorySatisfiesTheInvariants() {
         for (int seed = 0; seed < HISTORIES; seed++) {
             SimOptions options = seed % 2 == 0 ? SimOptions.REAL : SimOptions.REAL.withoutMarks();
             assertThat(Shrinker.violation(SimEvent.withPowerLosses(seed, LENGTH), options))

@@ -25,13 +25,13 @@ final class SimulationTest {
     private static final int LENGTH = 500;
 
     @Test
-    void everyHistoryHoldsTheInvariantsAndReachesTheDesiredState() {
+    void everyHistorySatisfiesTheInvariantsAndReachesTheDesiredState() {
         requireInvariants(0, FIRST_HISTORIES);
     }
 
     @Test
     @Tag("push")
-    void furtherHistoriesHoldTheInvariantsAndReachTheDesiredState() {
+    void furtherHistoriesSatisfyTheInvariantsAndReachTheDesiredState() {
         requireInvariants(FIRST_HISTORIES, HISTORIES);
     }
 
@@ -49,7 +49,7 @@ final class SimulationTest {
     }
 
     @Test
-    void theHistoriesReachWhatTheyAreMeantToTest() {
+    void theHistoriesCoverTheIntendedCases() {
         Map<String, Integer> seen = new TreeMap<>();
         Stepper counting = (state, event, now) -> {
             Step step = Machine.step(state, event, now);
@@ -93,7 +93,7 @@ final class SimulationTest {
     }
 
     @Test
-    void theGroupsReachWhatTheyAreMeantToTest() {
+    void theGroupEventsCoverTheIntendedCases() {
         Map<String, Integer> seen = new TreeMap<>();
         GroupRules counting = new GroupRules(
                 now -> counted(seen, "round ", now, GroupOffset.decide(now)),
@@ -201,7 +201,7 @@ final class SimulationTest {
     }
 
     @Test
-    void aSourceThatDeletesEverythingLeavesTheCopyForAWhile() {
+    void theMirrorPartitionKeepsItsRecordsForAWhileIfTheSourceDeletesEverything() {
         Simulation simulation = new Simulation(SimOptions.REAL);
         SimCluster source = simulation.clusters().get(0);
         SimCluster copy = simulation.clusters().get(1);
@@ -214,7 +214,7 @@ final class SimulationTest {
         there.deleteBefore(source.highWatermark);
         new Calm(simulation, false).goOn(20);
         assertThat(copy.logs[copy.leader].batches()).hasSize(8);
-        // A leader that takes over holds it back as well.
+        // A new leader delays the deletion too.
         copy.move((copy.leader + 1) % SimCluster.BROKERS);
         simulation.leadershipChanged(copy);
         new Calm(simulation, false).goOn(20);

@@ -78,7 +78,7 @@ final class StopSimulationTest {
         new Calm(simulation, false).reach();
     }
 
-    /** Stops with a writer that writes only what is waited for. The leader's daemon dies after so many effects. */
+    /** Stops with a writer that writes only the states that are awaited. The leader's daemon dies after the given number of effects. */
     private static Recorded killedAfter(int effects, SimOptions options) {
         Simulation simulation = askedToStop(options);
         SimCluster mirror = mirror(simulation);
@@ -155,7 +155,7 @@ final class StopSimulationTest {
     }
 
     @Test
-    void aKillAfterAnyEffectLosesOnlyWhatTheNextLeaderDerivesAgain() {
+    void aKillAfterAnyEffectLosesOnlyStateThatTheNextLeaderDerivesAgain() {
         for (int effects = 1; effects <= 20; effects++) {
             Recorded end = killedAfter(effects, SimOptions.REAL);
             assertThat(end.state()).as("after %d effects", effects).isEqualTo(StateName.STOPPED);

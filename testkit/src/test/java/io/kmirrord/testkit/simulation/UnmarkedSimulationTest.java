@@ -19,7 +19,7 @@ final class UnmarkedSimulationTest {
     private static final int LENGTH = 500;
 
     @Test
-    void everyHistoryHoldsTheInvariants() {
+    void everyHistorySatisfiesTheInvariants() {
         int[] omitted = {0};
         Stepper counting = (state, event, now) -> {
             if (event instanceof Event.MarkPut put

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Load, audit and comparison through the protocol, on two clusters of one broker. */
 @Tag("tools")
 class ContinuousLoadIT {
-    /** Of today, or the default retention takes the records. */
+    /** The current time, because the default retention would delete older records. */
     private static final long WRITTEN_MS = System.currentTimeMillis();
 
     @RegisterExtension
@@ -45,7 +45,7 @@ class ContinuousLoadIT {
     }
 
     @Test
-    void everyAcknowledgedRecordIsThereOnceThoughTheBrokerDiesMeanwhile() {
+    void everyAcknowledgedRecordIsStoredOnceAlthoughTheBrokerDies() {
         create(left, "killed", 2);
         ContinuousLoad load = ContinuousLoad.start(left.bootstrapServers(), LoadSpec.idempotent("killed", 2, 2_000));
         try (load) {
@@ -64,7 +64,7 @@ class ContinuousLoadIT {
     }
 
     @Test
-    void committedAndAbortedTransactionsOfALoadAreToldApart() {
+    void committedAndAbortedTransactionsOfALoadAreDistinguished() {
         create(left, "transactional", 2);
         ContinuousLoad load =
                 ContinuousLoad.start(left.bootstrapServers(), new LoadSpec("transactional", 2, 3, 1_000, 100, 20));
@@ -79,7 +79,7 @@ class ContinuousLoadIT {
     }
 
     @Test
-    void lostDoubledChangedMovedAndForeignRecordsAreFound() {
+    void lostDuplicatedChangedMovedAndForeignRecordsAreFound() {
         create(left, "audited", 1);
         try (KafkaProducer<byte[], byte[]> producer = new Producers(left.bootstrapServers()).plain(Codec.NONE, "all")) {
             for (String key : List.of("fine", "twice", "twice", "changed", "moved", "foreign", "doubtful")) {
@@ -106,7 +106,7 @@ class ContinuousLoadIT {
     }
 
     @Test
-    void clustersThatDifferAreFoundToDiffer() {
+    void differencesBetweenClustersAreDetected() {
         create(left, "compared", 4);
         create(right, "compared", 4);
         ProducerRecord<byte[], byte[]> withHeader = record("compared", 1, "same", "same");

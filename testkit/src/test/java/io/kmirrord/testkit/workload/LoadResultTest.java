@@ -26,7 +26,7 @@ class LoadResultTest {
     }
 
     @Test
-    void loadsThatCannotBeAuditedTogetherAreRefused() {
+    void loadsThatCannotBeAuditedTogetherAreRejected() {
         assertThatThrownBy(
                         () -> LoadResult.together(List.of(result("t", 1, "1-0", "1-1"), result("t", 1, "1-0", "1-1"))))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -59,7 +59,7 @@ class WorkloadIT {
         for (TopicReport report : reports) {
             for (PartitionReport partition : report.partitions()) {
                 TopicPartition name = new TopicPartition(report.topic(), partition.partition());
-                // Each replica cleans for itself and stamps its own delete horizon into batches with tombstones.
+                // Each replica compacts independently and writes its own delete horizon into batches with tombstones.
                 int comparable = report.scenario().equals("compacted") ? 1 : 2;
                 List<Replica> replicas = Replica.find(name, dirs).subList(0, comparable);
                 PartitionComparison result = LogComparison.compare(name, replicas, EndRule.EQUAL);
