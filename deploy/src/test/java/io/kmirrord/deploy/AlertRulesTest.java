@@ -29,7 +29,7 @@ final class AlertRulesTest {
     }
 
     @Test
-    void eachFiresAloneAndNoneOnAMirrorThatWorks() throws IOException, InterruptedException {
+    void eachAlertFiresAloneAndNoneFiresOnAHealthyMirror() throws IOException, InterruptedException {
         Tool.assumeThere("promtool");
         Tool.output("promtool", "test", "rules", TESTS.toString());
     }
@@ -53,7 +53,7 @@ final class AlertRulesTest {
     }
 
     @Test
-    void eachHasATestAndARunbook() throws IOException {
+    void eachAlertHasATestAndARunbook() throws IOException {
         List<String> alerts = found("^ +- alert: (\\w+)$", RULES);
         assertThat(alerts).hasSizeGreaterThan(10).doesNotHaveDuplicates();
         assertThat(found("^  - name: (Kmirrord\\w+)$", TESTS)).containsExactlyElementsOf(alerts);

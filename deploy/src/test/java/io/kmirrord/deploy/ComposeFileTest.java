@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 
-/** The demo's Compose file fits together, as far as can be seen without an engine. */
+/** The demo's Compose file is consistent, as far as can be checked without a container engine. */
 final class ComposeFileTest {
     private static final Path DOCKER = Compose.DOCKER;
     private static final int HTTP_PORT = 9464;
@@ -78,7 +78,7 @@ final class ComposeFileTest {
     }
 
     @Test
-    void everyFileThatIsNamedIsThere() {
+    void everyReferencedFileExists() {
         services("").forEach(service -> {
             texts(service.getValue().path("volumes")).stream()
                     .filter(mount -> mount.startsWith("."))
@@ -113,14 +113,14 @@ final class ComposeFileTest {
     }
 
     @Test
-    void portsAreOpenOnThisHostAlone() {
+    void portsArePublishedOnlyOnThisHost() {
         List<String> ports = new ArrayList<>();
         services("").forEach(service -> ports.addAll(texts(service.getValue().path("ports"))));
         assertThat(ports).hasSize(7).doesNotHaveDuplicates().allMatch(port -> port.startsWith("127.0.0.1:"));
     }
 
     @Test
-    void prometheusAsksEveryDaemon() throws IOException, InterruptedException {
+    void prometheusScrapesEveryDaemon() throws IOException, InterruptedException {
         List<String> targets = new ArrayList<>();
         Compose.read(DOCKER.resolve("prometheus.yml"))
                 .path("scrape_configs")

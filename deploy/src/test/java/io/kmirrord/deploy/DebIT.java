@@ -50,7 +50,7 @@ final class DebIT {
 
     @Test
     @Tag("push")
-    void theControlFilesSayWhatTheyAre() throws IOException, InterruptedException {
+    void theControlFilesDescribeThePackages() throws IOException, InterruptedException {
         assertThat(info("kmirrord"))
                 .contains("Package: kmirrord\n", "Architecture: all\n", "java17-runtime-headless")
                 .containsPattern("Version: \\d+\\.\\d+\\.\\d+\n");
@@ -64,7 +64,7 @@ final class DebIT {
 
     @Test
     @Tag("push")
-    void filesLieWhereSystemdAndOperatorsLookForThem() {
+    void filesAreWhereSystemdAndOperatorsExpectThem() {
         assertThat(contents("kmirrord"))
                 .contains(
                         "-rwxr-xr-x root/root ./usr/share/kmirrord/bin/kmirrord",
@@ -87,10 +87,10 @@ final class DebIT {
                 .noneMatch(line -> line.contains("/usr/lib/systemd/system/"));
     }
 
-    /** Both can be installed on one host, together or not. */
+    /** Both packages can be installed on one host, together or separately. */
     @Test
     @Tag("push")
-    void noFileIsInBoth() {
+    void noFileIsInBothPackages() {
         List<String> shared = contents("kmirrord").stream()
                 .filter(contents("kmirrord-bridge")::contains)
                 .filter(line -> !line.startsWith("d"))
@@ -100,7 +100,7 @@ final class DebIT {
 
     @Test
     @Tag("push")
-    void whatAnOperatorEditsSurvivesAnUpgrade() throws IOException, InterruptedException {
+    void filesThatAnOperatorEditsSurviveAnUpgrade() throws IOException, InterruptedException {
         Tool.output("dpkg-deb", "-e", Packages.deb("kmirrord").toString(), folder.toString());
         assertThat(folder.resolve("conffiles")).hasContent("""
                         /etc/kmirrord/jvm.options
@@ -118,7 +118,7 @@ final class DebIT {
                 .allMatch(line -> line.endsWith(".1.gz"));
     }
 
-    /** It looks into every jar, which takes a minute. */
+    /** Lintian inspects every jar, which takes a minute. */
     @Test
     void lintianFindsNoErrors() throws IOException, InterruptedException {
         Tool.assumeThere("lintian");

@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A reader of the guides at a host. In a {@code console} block he types what follows a $ and compares the answer: … stands for
- * anything, and lines may be left out. In a {@code properties} block the first line names the file that he edits, and the others are
- * what it has to say. Not thread-safe.
+ * Simulates a reader of the guides on a host. In a {@code console} block, the reader types the text after a $ and compares the output: …
+ * matches anything, and lines may be omitted. In a {@code properties} block, the first line names the file to edit, and the other lines are
+ * its required content. Not thread-safe.
  */
 final class Guide {
     private static final Path PAGES = Path.of("..", "docs");
@@ -29,7 +29,7 @@ final class Guide {
     /** Variables of the shell. */
     private final StringBuilder shell = new StringBuilder();
 
-    /** @param exchanged whether he reads west for east, and east for west */
+    /** @param exchanged whether the reader swaps west and east */
     Guide(Host host, boolean exchanged) {
         this(host, exchanged, PAGES);
     }
@@ -41,19 +41,19 @@ final class Guide {
         this.exchanged = exchanged;
     }
 
-    /** Something that happens beside the reader. */
+    /** An event that occurs while the reader follows a guide. */
     interface Event {
         void happen() throws Exception;
     }
 
-    /** Installs the packages at a host; exchanged as in the constructor. */
+    /** Installs the packages on a host; {@code exchanged} is as in the constructor. */
     static void install(KafkaHost at, boolean exchanged) throws Exception {
         install(at, exchanged, PAGES);
     }
 
-    /** As the other, by the guide of another release. */
+    /** Like the other overload, but follows the guide of another release. */
     static void install(KafkaHost at, boolean exchanged, Path pages) throws Exception {
-        // All hosts have the same loopback device here.
+        // All simulated hosts share one loopback device.
         Event port = () -> {
             Path settings = at.host().path("/etc/kmirrord/main.properties");
             Files.writeString(settings, Files.readString(settings) + "\nhttp.listen=" + at.address() + ":9464\n");
@@ -65,9 +65,9 @@ final class Guide {
     }
 
     /**
-     * Does what a page says, from its first command to its last; each must succeed and answer as the page says.
+     * Follows a page from its first command to its last. Each command must succeed and print the documented output.
      *
-     * @param before what happens just before a command, by command
+     * @param before the event just before a command, by command
      */
     void follow(String page, Map<String, Event> before) throws Exception {
         Matcher blocks = BLOCK.matcher(named(Files.readString(pages.resolve(page))));
@@ -125,7 +125,7 @@ final class Guide {
         Files.writeString(file, text);
     }
 
-    /** Without the width of columns, which depends on what they hold, and without colours. */
+    /** Removes colours and the column widths, which depend on the content. */
     private static List<String> plain(String text) {
         return Arrays.stream(text.split("[\r\n]+", -1))
                 .map(line ->

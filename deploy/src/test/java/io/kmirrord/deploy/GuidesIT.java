@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two clusters that have never heard of kmirrord, and an operator who does nothing but what the guides say: he installs the packages,
- * mirrors a topic, does a drill, loses the source, returns to it, and moves once more without a loss.
+ * Two clusters without kmirrord, and an operator who only follows the guides: the operator installs the packages, mirrors a topic, runs a
+ * drill, loses the source, fails back to it, and moves once more without loss.
  */
 @Tag("packages")
 final class GuidesIT {
@@ -29,7 +29,7 @@ final class GuidesIT {
 
     @Test
     @Timeout(1800)
-    void theyLeadFromThePackagesToAFailoverAndBack() throws Exception {
+    void theGuidesLeadFromThePackagesToAFailoverAndBack() throws Exception {
         Host.assumePossible(folder);
         try (KafkaHost west = KafkaHost.start(folder, "west");
                 KafkaHost east = KafkaHost.start(folder, "east")) {

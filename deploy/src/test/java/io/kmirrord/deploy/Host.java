@@ -20,18 +20,18 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * A second Debian that runs on this one, with processes, users, packages and a systemd of its own; network and clock are
- * shared. What it writes lands in its folder. Not thread-safe.
+ * A second Debian that runs on this one, with processes, users, packages and a systemd of its own; network and clock are shared. Its writes
+ * go to its folder. Not thread-safe.
  */
 final class Host implements AutoCloseable {
     private static final String SCRIPT =
             Path.of("src", "test", "sh", "boot-host").toAbsolutePath().toString();
     private static final Duration BOOT = Duration.ofMinutes(2);
     private static final String NAME_OF_THE_MIRROR = "Type the mirror's name to continue: ";
-    /** Ends of the questions to an operator, with the answers. */
+    /** The endings of prompts, with the operator's replies. */
     private static final Map<String, String> ANSWERS =
             Map.of(NAME_OF_THE_MIRROR, "", "[Y/n] ", "y", "[default=N] ? ", "");
-    /** Begins what a command says before it asks for the mirror's name. */
+    /** Matches the start of the warning that a command prints before it prompts for the mirror's name. */
     private static final Pattern ONE_WAY =
             Pattern.compile("(?m)^(?:stop|failover|failback|switchover|promote|delete|end-drill)(?: --drill)? (\\S+) ");
 
@@ -55,7 +55,7 @@ final class Host implements AutoCloseable {
         assumeTrue(check.exitCode() == 0, "no second system can be started here: " + check.output());
     }
 
-    /** Starts a host and waits until systemd has done what it does at a start. */
+    /** Starts a host and waits until systemd has finished booting. */
     static Host boot(Path folder) throws IOException {
         Files.createDirectories(folder);
         SupervisedProcess system = SupervisedProcess.start(new ProcessSpec(
@@ -83,7 +83,7 @@ final class Host implements AutoCloseable {
         }
     }
 
-    /** Returns the process id of its systemd here, 0 before there is one. */
+    /** Returns the pid of the host's systemd on this machine, or 0 if it has not started yet. */
     private static long init(SupervisedProcess system) {
         return ProcessHandle.of(system.pid()).stream()
                 .flatMap(ProcessHandle::children)
@@ -92,7 +92,7 @@ final class Host implements AutoCloseable {
                 .orElse(0);
     }
 
-    /** Returns where a file of the host is found here. */
+    /** Returns the path on this machine of a file of the host. */
     Path path(String absolute) {
         return Path.of("/proc", Long.toString(init), "root", absolute);
     }
@@ -109,7 +109,7 @@ final class Host implements AutoCloseable {
         return ran.output();
     }
 
-    /** Types commands at a terminal, answers what is asked, and returns what the screen showed. */
+    /** Types commands at a terminal, replies to prompts, and returns the screen output. */
     Tool type(String commands) throws IOException, InterruptedException {
         Process terminal = new ProcessBuilder(inside(
                         "timeout",
@@ -165,7 +165,7 @@ final class Host implements AutoCloseable {
         return all;
     }
 
-    /** Ends all of its processes at once. */
+    /** Ends all of the host's processes immediately. */
     @Override
     public void close() throws IOException {
         system.kill();

@@ -32,7 +32,7 @@ final class ImageFilesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"docker/kmirrord/Dockerfile", "docker/kafka/Dockerfile", "docker/strimzi/Dockerfile"})
-    void everySourceOfACopyIsOneFileOfTheContext(String dockerfile) throws IOException {
+    void everySourceOfACopyInstructionIsOneFileOfTheContext(String dockerfile) throws IOException {
         List<String> copies = Files.readAllLines(ROOT.resolve(dockerfile)).stream()
                 .filter(line -> line.startsWith("ADD ") || line.startsWith("COPY "))
                 .map(line -> line.split(" ", -1)[1])
@@ -45,9 +45,9 @@ final class ImageFilesIT {
         });
     }
 
-    /** A tag may lead to another image tomorrow. */
+    /** A tag may point to another image later. */
     @Test
-    void everyImageFromOutsideIsNamedByItsDigest() throws IOException {
+    void everyExternalImageIsPinnedByDigest() throws IOException {
         List<String> named = new ArrayList<>();
         for (String file : List.of("kmirrord/Dockerfile", "kafka/Dockerfile", "compose.yaml")) {
             Files.readAllLines(ROOT.resolve("docker").resolve(file)).stream()
@@ -88,7 +88,7 @@ final class ImageFilesIT {
     }
 
     @Test
-    void theDemoSaysWhenNoEngineAnswers() throws IOException, InterruptedException {
+    void theDemoReportsAnEngineThatDoesNotRespond() throws IOException, InterruptedException {
         Path fake = Files.writeString(folder.resolve("docker"), "#!/bin/sh\nexit 1\n");
         assertThat(fake.toFile().setExecutable(true)).isTrue();
         Map<String, String> path = Map.of("PATH", folder + ":" + System.getenv("PATH"));
@@ -101,9 +101,9 @@ final class ImageFilesIT {
         assertThat(Tool.run(path, List.of(demo, "kill", "north"))).isEqualTo(new Tool(2, usage));
     }
 
-    /** The engine is asked to remove the volumes too: a second demo must not find sockets and data of the first. */
+    /** The engine must remove the volumes too: a second demo must not find sockets and data of the first. */
     @Test
-    void theDemoGoesDownWithItsVolumes() throws IOException, InterruptedException {
+    void stoppingTheDemoRemovesItsVolumes() throws IOException, InterruptedException {
         Path calls = folder.resolve("calls");
         Path fake = Files.writeString(folder.resolve("docker"), "#!/bin/sh\necho \"$PWD $*\" >> " + calls + "\n");
         assertThat(fake.toFile().setExecutable(true)).isTrue();

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A shard that is the first on a machine gets its programs. The package managers here only print their arguments. */
+/** The first shard on a machine gets its programs installed. The package managers in this test only print their arguments. */
 final class InstallToolsTest {
     private static final Pattern SHARD = Pattern.compile("^@Tag\\(\"(\\w+)\"\\)", Pattern.MULTILINE);
 

@@ -28,8 +28,8 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * A host with a stock Kafka node, as it is before anybody reads our guides: the unit kafka, its jars in /opt/kafka/libs, its tools
- * on the path. The node is a cluster of its own, and kafka-1.NAME its name on all hosts of a test. Not thread-safe.
+ * A host with a stock Kafka node, before the operator follows the guides: the unit kafka, its jars in /opt/kafka/libs, its tools on the
+ * path. The node is a cluster of its own, and kafka-1.NAME its name on all hosts of a test. Not thread-safe.
  */
 final class KafkaHost implements AutoCloseable {
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -101,7 +101,7 @@ final class KafkaHost implements AutoCloseable {
         return "kafka-" + name + ".sh --bootstrap-server " + bootstrapServers() + " ";
     }
 
-    /** Waits until a command prints something. */
+    /** Waits until a command prints the given text. */
     void awaitPrinted(String command, String text) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + SOON.toNanos();
         String printed = host.run(command).output();
@@ -115,7 +115,7 @@ final class KafkaHost implements AutoCloseable {
         host.ok(tool("topics") + "--create --topic " + topic + " --partitions " + partitions);
     }
 
-    /** Commits the ends of a topic, as a consumer that has read everything. */
+    /** Commits the end offsets of a topic, like a consumer that has read everything. */
     void commitEnds(String group, String topic) {
         Map<String, Object> settings = Map.of("bootstrap.servers", bootstrapServers(), "group.id", group);
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
@@ -130,7 +130,7 @@ final class KafkaHost implements AutoCloseable {
         }
     }
 
-    /** Writes records that no other text makes, and waits until they are acknowledged. */
+    /** Writes records that are unique to the given text, and waits until they are acknowledged. */
     void write(TopicPartition partition, int records, String text) {
         Map<String, Object> settings = Map.of("bootstrap.servers", bootstrapServers(), "acks", "all");
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
@@ -165,7 +165,7 @@ final class KafkaHost implements AutoCloseable {
         return values;
     }
 
-    /** Waits until a thousand records more than now were copied to a topic. */
+    /** Waits until a thousand more records have been replicated to a topic. */
     void awaitMore(String topic) {
         long now = end(topic);
         assertThat(Poll.until(SOON, () -> end(topic) > now + 1000))
@@ -181,7 +181,7 @@ final class KafkaHost implements AutoCloseable {
         }
     }
 
-    /** Waits until a topic holds the same records here and there. */
+    /** Waits until a topic has the same records on both hosts. */
     void awaitSame(KafkaHost other, String topic) {
         List<String> there = other.read(topic);
         Poll.until(SOON, () -> read(topic).equals(there));

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Alert rules, dashboards and runbooks name metrics, labels, states and codes that there are. */
+/** Alert rules, dashboards and runbooks refer only to existing metrics, labels, states and codes. */
 final class MetricNamesTest {
     /** Set by Prometheus for what it scrapes; {@code cluster} by the operator's scrape config. */
     private static final Set<String> OF_PROMETHEUS = Set.of("instance", "job", "cluster");
@@ -49,7 +49,7 @@ final class MetricNamesTest {
         }
     }
 
-    /** Lines that hold a whole expression: rules are wrapped, so of these the file as one line. */
+    /** Returns lines that each contain whole expressions. Rules are wrapped, so their file is returned as one line. */
     private static List<String> expressions() throws IOException {
         List<String> found = new ArrayList<>();
         for (String rule :
@@ -67,7 +67,7 @@ final class MetricNamesTest {
     }
 
     @Test
-    void everyMetricAndLabelIsTheDaemons() throws IOException {
+    void everyMetricAndLabelIsExportedByTheDaemon() throws IOException {
         Set<String> seen = new HashSet<>();
         for (String expression : expressions()) {
             Set<String> allowed = new HashSet<>(OF_PROMETHEUS);
@@ -89,7 +89,7 @@ final class MetricNamesTest {
     }
 
     @Test
-    void everyStateIsOneOfAPartition() throws IOException {
+    void everyStateIsAPartitionState() throws IOException {
         List<String> known = Arrays.stream(StateName.values()).map(Enum::name).toList();
         List<String> named = new ArrayList<>();
         for (String expression : expressions()) {
@@ -98,9 +98,9 @@ final class MetricNamesTest {
         assertThat(named).isNotEmpty().isSubsetOf(known);
     }
 
-    /** Codes are spread over the sources: of failures, of things that are not synced, of refusals. */
+    /** The codes of failures, unsynced items and rejections are spread over the source files. */
     @Test
-    void everyCodeInRulesAndRunbooksIsOneThatKmirrordGives() throws IOException {
+    void everyCodeInRulesAndRunbooksIsOneThatKmirrordReports() throws IOException {
         StringBuilder sources = new StringBuilder();
         for (String module : List.of("cli", "daemon", "statemachine")) {
             sources.append(text(Path.of("..", module, "src", "main", "java")));

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Packages that the build made. */
+/** The packages that the build produced. */
 final class Packages {
     static final List<String> NAMES = List.of("kmirrord", "kmirrord-bridge");
 
@@ -40,7 +40,7 @@ final class Packages {
         }
     }
 
-    /** Unpacks the files of the .deb, and runs no script of it. */
+    /** Unpacks the files of the .deb without running its scripts. */
     static Path unpackDeb(String name, Path into) throws IOException, InterruptedException {
         Tool.output("dpkg-deb", "-x", deb(name).toString(), into.toString());
         return into;

@@ -67,7 +67,7 @@ final class PackagesIT {
     }
 
     @Test
-    void theProgramsOfTheDebRunByTheirLinks() throws IOException, InterruptedException {
+    void theProgramsOfTheDebRunThroughTheirSymlinks() throws IOException, InterruptedException {
         Tool.assumeThere("dpkg-deb");
         Path root = Packages.unpackDeb("kmirrord", folder);
         programsRun(root.resolve("usr/bin"), root.resolve("etc/kmirrord"));
@@ -106,10 +106,10 @@ final class PackagesIT {
         assertThat(daemon.exitCode()).isEqualTo(2);
     }
 
-    /** With the jars of the package alone, some of which are named in no class. */
+    /** Uses only the jars of the package, some of which no class references. */
     @Test
     @Timeout(120)
-    void theDaemonOfTheTarServesItsMetricsAndKeepsItsFilesToItself() throws Exception {
+    void theDaemonOfTheTarServesItsMetricsAndKeepsItsFilesPrivate() throws Exception {
         Path root = Packages.unpackTar("kmirrord", folder);
         int port;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -144,7 +144,7 @@ final class PackagesIT {
         }
     }
 
-    /** Returns a page, empty while nobody answers. */
+    /** Returns a page, or an empty string while the server does not respond. */
     private static String page(URL url) {
         try (InputStream body = url.openStream()) {
             return new String(body.readAllBytes(), StandardCharsets.UTF_8);
@@ -154,7 +154,7 @@ final class PackagesIT {
     }
 
     @Test
-    void theProgramsSayWhatIsMissing() throws IOException, InterruptedException {
+    void theProgramsReportMissingPrerequisites() throws IOException, InterruptedException {
         Path root = Packages.unpackTar("kmirrord", folder);
         for (String program : List.of("kmirrord", "mirrorctl")) {
             Tool noJava = Tool.run(
@@ -172,7 +172,7 @@ final class PackagesIT {
         assertThat(noOptions.exitCode()).isEqualTo(1);
     }
 
-    /** The bridge goes onto brokers, the rest does not. */
+    /** Only the bridge is installed on brokers. */
     @Test
     void theBridgeIsInAPackageOfItsOwn() throws IOException, InterruptedException {
         Path bridge = Packages.unpackTar("kmirrord-bridge", Files.createDirectory(folder.resolve("bridge")));

@@ -146,7 +146,7 @@ final class PodsIT {
         return ImageTree.kafka(dir.resolve("image"), version).with("strimzi");
     }
 
-    /** What Strimzi's User Operator does once the brokers run. */
+    /** Acts as Strimzi's User Operator does once the brokers run. */
     private void createUser(JsonNode user, Pod broker) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", plain, "default.api.timeout.ms", 180_000))) {
             admin.createAcls(Strimzi.acls(user)).all().get();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The bill of materials in each package names what the package holds. */
+/** The bill of materials in each package lists the package's contents. */
 @Tag("push")
 final class SbomIT {
     private static final Pattern CLASSIFIER = Pattern.compile("classifier=([^&]+)");
@@ -61,7 +61,7 @@ final class SbomIT {
     }
 
     @Test
-    void thatOfTheDaemonListsExactlyTheJarsOfThePackage() throws IOException, InterruptedException {
+    void theDaemonsSbomListsExactlyTheJarsOfThePackage() throws IOException, InterruptedException {
         Path root = Packages.unpackTar("kmirrord", folder);
         Map<String, String> packed = new TreeMap<>();
         try (Stream<Path> files = Files.list(root.resolve("lib"))) {
@@ -72,7 +72,7 @@ final class SbomIT {
     }
 
     @Test
-    void thatOfTheBridgeListsWhatIsInItsOneJar() throws IOException, InterruptedException {
+    void theBridgesSbomListsTheContentsOfItsJar() throws IOException, InterruptedException {
         Path root = Packages.unpackTar("kmirrord-bridge", folder);
         JsonNode sbom = read(root.resolve("kmirrord-bridge.cdx.json"));
         assertThat(sbom.path("components").findValuesAsText("name"))
@@ -81,7 +81,7 @@ final class SbomIT {
     }
 
     @Test
-    void theyLieBesideTheCopyrightOfTheDebs() throws IOException, InterruptedException {
+    void theSbomsAreBesideTheCopyrightFilesOfTheDebs() throws IOException, InterruptedException {
         Tool.assumeThere("dpkg-deb");
         for (String name : Packages.NAMES) {
             Path root = Packages.unpackDeb(name, Files.createDirectory(folder.resolve(name)));

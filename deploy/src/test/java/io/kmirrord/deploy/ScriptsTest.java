@@ -41,7 +41,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void shellcheckHasNothingToSay() throws IOException, InterruptedException {
+    void shellcheckReportsNoProblems() throws IOException, InterruptedException {
         Tool.assumeThere("shellcheck");
         List<String> scripts = scripts();
         assertThat(scripts).hasSizeGreaterThan(5);

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** systemd itself judges what we give it. */
+/** Uses systemd itself to verify the shipped files. */
 @Tag("push")
 final class SystemdIT {
     private static final Path UNITS = Path.of("systemd").toAbsolutePath();
-    /** In tenths, 0 to 100: what systemd calls OK. */
+    /** In tenths, from 0 to 100; systemd rates this exposure as OK. */
     private static final int MAX_EXPOSURE = 17;
 
     @TempDir
@@ -42,7 +42,7 @@ final class SystemdIT {
     }
 
     @Test
-    void theUnitGivesAwayLittle() throws IOException, InterruptedException {
+    void theUnitHasALowExposure() throws IOException, InterruptedException {
         Tool.assumeThere("systemd-analyze");
         Tool.assumeThere("dpkg-deb");
         Tool judged = Tool.run(
@@ -56,7 +56,7 @@ final class SystemdIT {
     }
 
     @Test
-    void theApiUnitIsAcceptedAndGivesAwayLittle() throws IOException, InterruptedException {
+    void theApiUnitIsAcceptedAndHasALowExposure() throws IOException, InterruptedException {
         Tool.assumeThere("systemd-analyze");
         String text = Files.readString(UNITS.resolve("kmirrord-api@.service"))
                 .replace("ExecStart=/usr", "ExecStart=" + UNITS.getParent());
@@ -82,10 +82,7 @@ final class SystemdIT {
                 .contains("/usr/share/kmirrord/bridge/storage-bridge.jar=/etc/kmirrord/bridge.properties");
     }
 
-    /**
-     * The broker's user makes the socket, the daemon's group gets at it, and nobody else does
-     * (hazards.md#socket-access).
-     */
+    /** The broker's user creates the socket, and only the daemon's group can also access it (hazards.md#socket-access). */
     @Test
     void theSocketFolderIsSetgidOfTheDaemonsGroup() throws IOException, InterruptedException {
         Tool.assumeThere("systemd-sysusers");

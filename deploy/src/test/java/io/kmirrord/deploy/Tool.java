@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A program that was run to its end.
+ * A program that has run to completion.
  *
- * @param output both streams, as they came
+ * @param output both streams, interleaved in order of arrival
  */
 record Tool(int exitCode, String output) {
     private static final Duration DEADLINE = Duration.ofMinutes(2);

@@ -45,7 +45,7 @@ final class UpgradeIT {
                 "72530212476eb5c246b63f628836311277ef4cfa"
             })
     @Timeout(1800)
-    void noRecordIsLostWhilePackagesComeAndGo(String release) throws Exception {
+    void noRecordIsLostWhilePackagesAreUpgradedAndRemoved(String release) throws Exception {
         Host.assumePossible(folder);
         Tool build = Tool.run(Map.of(), List.of("src/test/sh/build-release", release), Duration.ofMinutes(10));
         assertThat(build.exitCode()).as(build.output()).isZero();
@@ -123,7 +123,7 @@ final class UpgradeIT {
         return host.ok("systemctl show --property MainPID --value " + unit);
     }
 
-    /** The bridge stays as long as a node needs it, be it stopped or not. */
+    /** The bridge stays installed as long as a node needs it, even if the node is stopped. */
     private static void remove(Guide operator, KafkaHost east) throws Exception {
         Host host = east.host();
         Guide.Event tooEarly = () -> {

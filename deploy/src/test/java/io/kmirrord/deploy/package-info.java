@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The packages as an operator gets them: unpacked, looked into, and their programs run. */
+/** Tests that unpack and inspect the packages as an operator gets them, and run their programs. */
 @NullMarked
 package io.kmirrord.deploy;
 
