@@ -69,8 +69,7 @@ class AclSyncIT {
         KafkaCluster source =
                 CLUSTERS.start("source", Sites.authorizedBroker().property("allow.everyone.if.no.acl.found", "true"));
         there = CLUSTERS.manage(new AclTable(source));
-        // Whoever has no ACL of its own on something that has some is shut out; first of all the brokers' own
-        // principal.
+        // Once a resource has ACLs, any principal without one is denied, starting with the brokers' own principal.
         there.put(of(ResourceType.CLUSTER, CLUSTER, ANONYMOUS, AclOperation.ALL));
         there.put(
                 of(ResourceType.TOPIC, "*", ANONYMOUS, AclOperation.ALL),
@@ -115,7 +114,7 @@ class AclSyncIT {
         return of(ResourceType.TOPIC, topic, principal, AclOperation.READ);
     }
 
-    /** Idempotent: which test begins it does not matter. */
+    /** Idempotent, so any test can start the mirror. */
     private static void mirroring() {
         if (fixture.mirrors().states(fixture.mirror(), PACER).isEmpty()) {
             fixture.startTopics(List.of(PACER));
@@ -142,7 +141,7 @@ class AclSyncIT {
         assertThat(set.exitCode()).as(set.err()).isEqualTo(ExitCode.OK);
     }
 
-    /** Rounds of another sync with the same interval go by, and so rounds of this one. */
+    /** Waits for rounds of another sync with the same interval, which implies that rounds of this sync have run too. */
     private static void roundsGoBy() {
         TopicSettings local = CLUSTERS.manage(new TopicSettings(fixture.destination()));
         for (String bytes : List.of("50000", "60000", "70000")) {
@@ -154,7 +153,7 @@ class AclSyncIT {
     }
 
     @Test
-    void addedChangedRemovedAndNothingElse() {
+    void aclsAreAddedChangedAndRemovedAndNothingElseIsTouched() {
         AclBinding app = read("table-a", "User:app");
         AclBinding prefix = new AclBinding(
                 new ResourcePattern(ResourceType.TOPIC, "table-", PatternType.PREFIXED),
@@ -191,7 +190,7 @@ class AclSyncIT {
     }
 
     @Test
-    void aUserThatCannotLogInHereIsTold() {
+    void aUserThatCannotAuthenticateOnTheDestinationIsReported() {
         assumeThat(fixture.source().version())
                 .as("brokers keep SCRAM users for their clients since 2.7 (KIP-554)")
                 .isGreaterThanOrEqualTo(KafkaVersion.parse("2.7.0"));
@@ -205,7 +204,7 @@ class AclSyncIT {
     }
 
     @Test
-    void aSourceThatTellsNoAclsAnyMoreIsNamedAndRecordsGoOn() throws Exception {
+    void aSourceThatStopsListingAclsIsReportedAndReplicationContinues() throws Exception {
         AclBinding before = read("denied-a", "User:app");
         there.put(before);
         mirroring();
@@ -229,7 +228,7 @@ class AclSyncIT {
     }
 
     @Test
-    void whatIsNotEnabledChangesNothing() {
+    void aSyncThatIsNotEnabledChangesNothing() {
         AclBinding before = read("off-a", "User:app");
         AclBinding after = read("off-b", "User:app");
         there.put(before);
@@ -267,7 +266,7 @@ class AclSyncIT {
     }
 
     @Test
-    void theDryDiffOfTwoClustersSaysWhatASyncWouldDo() throws IOException {
+    void theDiffOfTwoClustersShowsTheChangesOfASyncWithoutApplyingThem() throws IOException {
         AclBinding removed = read("diff-removed", "User:app");
         AclBinding both = read("diff-both", "User:app");
         AclBinding everyone = deny("diff-everyone", "User:*");
@@ -305,9 +304,9 @@ class AclSyncIT {
                 .allMatch(row -> row.endsWith(" | true"));
     }
 
-    /** Its daemons are no super users: a DENY on all topics would take the state topic from them, and with it the way back. */
+    /** The daemons are not super users: a DENY on all topics would lock them out of the state topic, so that they could not undo it. */
     @Test
-    void aDenyThatWouldShutOutTheDaemonsIsToldAndTheSyncGoesOn() {
+    void aDenyThatWouldLockOutTheDaemonsIsReportedAndTheSyncContinues() {
         MirrorFixture guarded = MirrorFixture.start(
                 CLUSTERS,
                 "guarded",
@@ -340,7 +339,7 @@ class AclSyncIT {
                     .as(() -> local.on("") + "\n" + guarded.notSynced() + "\n" + guarded.daemonLogs())
                     .isTrue();
             assertThat(local.on("*")).isNotEmpty().doesNotContain(all);
-            // What is added is written to the state topic first.
+            // An added ACL is written to the state topic first.
             there.put(read("guarded-b", "User:app"));
             assertThat(Poll.until(SOON, () -> local.on("guarded-b").equals(Set.of(read("guarded-b", "User:app")))))
                     .as(guarded::daemonLogs)
@@ -352,7 +351,7 @@ class AclSyncIT {
     }
 
     @Test
-    void aDenyForARangeOfAddressesHoldsHereOrTheRightThatItLimitsIsNotGiven() {
+    void aDenyForAnAddressRangeIsEnforcedOrThePermissionThatItLimitsIsNotGranted() {
         assumeThat(fixture.source().version())
                 .as("ranges are matched since 4.4")
                 .isGreaterThanOrEqualTo(KafkaVersion.parse("4.4.0"));
@@ -402,7 +401,7 @@ class AclSyncIT {
     }
 
     @Test
-    void aClusterWithoutAnAuthorizerIsTellableFromOneWithoutAcls() throws Exception {
+    void aClusterWithoutAnAuthorizerIsDistinguishedFromOneWithoutAcls() throws Exception {
         KafkaCluster plain = CLUSTERS.start(
                 "plain",
                 KafkaCluster.builder().version(Versions.OLD_SOURCES.get(0)).brokers(1));
@@ -418,7 +417,7 @@ class AclSyncIT {
     }
 
     @Test
-    void aMissingRightToChangeIsKnownBeforeAndToldByEachChange() {
+    void aMissingAlterPermissionIsDetectedInAdvanceAndReportedByEachChange() {
         KafkaCluster locked = CLUSTERS.start(
                 "locked",
                 AclTable.authorized(KafkaCluster.builder().brokers(1))
@@ -426,7 +425,7 @@ class AclSyncIT {
         try (Admin admin = locked.admin()) {
             AdminAcls acls = new AdminAcls(() -> CompletableFuture.completedFuture(admin));
             assertThat(acls.mayAlter().join()).isTrue();
-            // The broker's own right as well: it has the same principal.
+            // Includes the broker's own permission, because the broker has the same principal.
             assertThat(acls.add(List.of(
                                     of(ResourceType.CLUSTER, CLUSTER, ANONYMOUS, AclOperation.DESCRIBE),
                                     of(ResourceType.CLUSTER, CLUSTER, ANONYMOUS, AclOperation.CLUSTER_ACTION)))

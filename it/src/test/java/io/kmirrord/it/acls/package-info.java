@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** ACLs of the source are followed in a declared scope. */
+/** Tests that the source's ACLs are synced within a declared scope. */
 @NullMarked
 package io.kmirrord.it.acls;
 

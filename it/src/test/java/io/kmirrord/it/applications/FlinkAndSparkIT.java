@@ -25,8 +25,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Flink with exactly-once sinks and Spark Structured Streaming, which store their offsets outside Kafka. Both copy one topic through
- * every kind of move, between the oldest and the newest Kafka line. The tests build on each other.
+ * Flink with exactly-once sinks and Spark Structured Streaming, which store their offsets outside Kafka. Both copy one topic through every
+ * kind of move, between the oldest and the newest Kafka version. The tests build on each other.
  */
 @Tag("applications")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

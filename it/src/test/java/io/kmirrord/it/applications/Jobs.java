@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
 
 /**
- * Compiles a job from the test resources and runs it in a child process, so that its product is no dependency of the build. All runs
+ * Compiles a job from the test resources and runs it in a child process, so that its product is not a dependency of the build. All runs
  * share the process, because loading the product takes longer than a run. Not thread-safe.
  */
 final class Jobs implements AutoCloseable {

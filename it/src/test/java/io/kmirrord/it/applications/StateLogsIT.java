@@ -88,7 +88,7 @@ final class StateLogsIT {
 
     @Test
     @Order(1)
-    void aDrillsOnlyRecordIsNotTakenForTheMark() {
+    void aDrillsOnlyRecordIsNotMistakenForTheMark() {
         sites.run(ExitCode.OK, "--cluster east failover west --drill --yes");
         requireReady("east", "first");
         assertThat(isReady("east", ORDINARY)).as("a topic with the mark").isFalse();

@@ -17,11 +17,11 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
 
-/** Directions between packages. */
+/** The allowed dependencies between packages. */
 @AnalyzeClasses(packages = "io.kmirrord", importOptions = ArchitectureTest.WithoutShaded.class)
 final class ArchitectureTest {
 
-    /** The agent jar carries Byte Buddy under our name; it is not ours to judge. */
+    /** The agent jar contains Byte Buddy under this project's package name, and the rules do not apply to it. */
     static final class WithoutShaded implements ImportOption {
         @Override
         public boolean includes(Location location) {
@@ -42,7 +42,7 @@ final class ArchitectureTest {
     };
 
     @ArchTest
-    static final ArchRule packagesHaveNoCircles =
+    static final ArchRule packagesHaveNoCycles =
             slices().matching("io.kmirrord.(**)").should().beFreeOfCycles().as("no package circles");
 
     @ArchTest
@@ -126,7 +126,7 @@ final class ArchitectureTest {
             .because("commands parse and print; operations take values and return reports");
 
     @ArchTest
-    static final ArchRule nobodySleeps = noClasses()
+    static final ArchRule noCodeSleeps = noClasses()
             .should()
             .callMethod(Thread.class, "sleep", long.class)
             .orShould()

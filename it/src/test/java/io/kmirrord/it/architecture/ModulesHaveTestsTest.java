@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A module whose tests got lost builds as well as one whose tests pass. */
+/** A module that has lost its tests would build as successfully as one whose tests pass. */
 final class ModulesHaveTestsTest {
-    /** Tested in the module of the newest line, and by it/ against brokers of every line. */
+    /** Tested in the module of the newest Kafka version, and by it/ against brokers of every version. */
     private static final List<String> TESTED_ELSEWHERE = List.of("line");
 
     @Test

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Rules of the architecture that the modules' own dependencies cannot hold. */
+/** Architecture rules that the modules' own dependencies cannot enforce. */
 @NullMarked
 package io.kmirrord.it.architecture;
 

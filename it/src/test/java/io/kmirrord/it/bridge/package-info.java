@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Promises of the storage bridge, against real brokers. */
+/** Tests the guarantees of the storage bridge against real brokers. */
 @NullMarked
 package io.kmirrord.it.bridge;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Controllers that are no brokers follow the fences through a publisher of the bridge. */
+/** Dedicated controllers follow the fences through a publisher of the bridge. */
 @Tag("bridge")
 final class DedicatedControllerIT {
     @RegisterExtension

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Leader epochs of this cluster in the logs of mirror topics. */
+/** The destination's leader epochs in the logs of mirror topics. */
 @DisplayName("Empty leader epoch: an epoch-start entry of an ex-leader")
 @Tag("invariant")
 final class EpochStartIT {
@@ -44,7 +44,7 @@ final class EpochStartIT {
     }
 
     @Test
-    void epochStartEntryIsNotBorn() throws Exception {
+    void noEpochStartEntryIsCreated() throws Exception {
         Mirrored topic = Mirrored.create(cluster, "unborn", 3);
         topic.append(0, 50, 0);
         int leader = -1;
@@ -79,7 +79,7 @@ final class EpochStartIT {
     }
 
     @Test
-    void aNewFenceDropsEntriesFromBefore() throws Exception {
+    void aNewFenceDropsEarlierEntries() throws Exception {
         cluster.admin()
                 .createTopics(List.of(new NewTopic("local", 1, (short) 3)))
                 .all()
@@ -92,7 +92,7 @@ final class EpochStartIT {
                 "the leader's entry",
                 () -> !topic.describe(topic.leader()).epochs().isEmpty());
         Fences.put(cluster, id, Fences.in(Phase.PREPARING));
-        // Local data may still be there: a follower with a newer local epoch needs the leader's entry.
+        // Local data may still exist: a follower with a newer local epoch needs the leader's entry.
         assertThat(topic.describe(topic.leader()).epochs()).isNotEmpty();
         Fences.put(cluster, id, Fences.in(Phase.MIRRORING));
         assertEpochsOnAllReplicas(topic);

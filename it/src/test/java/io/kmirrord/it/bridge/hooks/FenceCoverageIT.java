@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The fence has no gap in time or space, with producers at every broker all the while. */
+/** The fence has no gap at any time or on any broker, while producers write to every broker continuously. */
 @Tag("bridge")
 final class FenceCoverageIT {
     @RegisterExtension
@@ -31,7 +31,7 @@ final class FenceCoverageIT {
     @Test
     @DisplayName(
             "Unknown fence: creation, added partitions, a broker that never heard of the topic, leader changes, kill -9")
-    void noRecordOfAClientLands() throws Exception {
+    void noClientRecordIsAppended() throws Exception {
         BridgeCluster cluster =
                 BridgeCluster.start(CLUSTERS, "three", KafkaCluster.builder().brokers(3));
         AtomicInteger partitions = new AtomicInteger(1);

@@ -70,7 +70,7 @@ final class FencedTopicIT {
     }
 
     @Test
-    void producersAreToldTopicMirrorAndWhereToReadOn() throws Exception {
+    void producerErrorsNameTheTopicTheMirrorAndTheDocumentation() throws Exception {
         Fences.create(cluster, "told", 1, 3);
         for (String acks : new String[] {"1", "all"}) {
             try (Producer<String, String> producer = Clients.plain(bootstrap, acks)) {
@@ -155,7 +155,7 @@ final class FencedTopicIT {
         }
     }
 
-    /** A producer that gives up says so, or passes the answer on that came after its patience ended. */
+    /** A producer that gives up either reports that, or passes on the response that arrived after its timeout. */
     private static void requireWaitsToTheEnd(Producer<String, String> producer, String topic, int partition) {
         assertThatThrownBy(() -> Clients.send(producer, topic, partition, "x"))
                 .isInstanceOfAny(TimeoutException.class, NotEnoughReplicasException.class);
@@ -164,7 +164,7 @@ final class FencedTopicIT {
     @Test
     @DisplayName(
             "Producers during a stop: while a stop is under way producers wait, and see nothing once the partition opens")
-    void aStopUnderWayIsRetriedUnseen() throws Exception {
+    void writesDuringAStopAreRetriedTransparently() throws Exception {
         UUID id = Fences.create(cluster, "stopping", 1, 3);
         Fences.put(cluster, id, Fences.in(Phase.STOPPING));
         try (Producer<String, String> producer =
@@ -246,7 +246,7 @@ final class FencedTopicIT {
 
     @Test
     @DisplayName("Log flood: one line per topic and minute, with a count and a client id")
-    void refusalsDoNotFloodTheLog() throws Exception {
+    void rejectionsDoNotFloodTheLog() throws Exception {
         Fences.create(cluster, "flood", 1, 3);
         int leader = Offsets.leader(cluster.admin(), "flood", 0);
         try (Producer<String, String> producer = Clients.plain(bootstrap, "1")) {

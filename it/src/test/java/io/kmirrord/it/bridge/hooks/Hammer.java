@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntSupplier;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Produces to one broker by topic name without a pause, whoever leads, and counts the answers. */
+/** Produces continuously to one broker by topic name, regardless of the leader, and counts the responses. */
 final class Hammer implements AutoCloseable {
     private final KafkaNode node;
     private final String topic;
@@ -40,7 +40,7 @@ final class Hammer implements AutoCloseable {
                             .increment();
                 }
             } catch (IOException e) {
-                Thread.onSpinWait(); // the broker is down or was killed: try again
+                Thread.onSpinWait(); // The broker is down or was killed, so retry.
             }
         }
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The option reaches Kafka's command-line tools as well, run beside a live broker as whatever user. */
+/** The agent option also reaches Kafka's command-line tools, which any user may run beside a live broker. */
 @Tag("bridge")
 final class InertToolsIT {
     @RegisterExtension
@@ -80,7 +80,7 @@ final class InertToolsIT {
                 .isNotNegative();
     }
 
-    /** The JVM itself says that it picked up the variable. */
+    /** The JVM itself prints a note that it picked up the variable. */
     private static String withoutNotes(String err) {
         return err.lines()
                 .filter(line -> !line.startsWith("NOTE: Picked up JDK_JAVA_OPTIONS"))

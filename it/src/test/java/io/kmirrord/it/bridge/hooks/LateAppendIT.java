@@ -37,7 +37,7 @@ final class LateAppendIT {
     @DisplayName(
             "Late client append: a send that waits for its transaction coordinator while the fence comes does not land")
     void theFenceIsABarrier() throws Exception {
-        // The coordinator is a broker of its own: pausing it stops neither the controller nor the leader.
+        // The coordinator is on a separate broker, so pausing it stops neither the controller nor the leader.
         BridgeCluster cluster = BridgeCluster.start(
                 CLUSTERS, "three", KafkaCluster.builder().brokers(2).dedicatedControllers(1));
         cluster.admin()

@@ -34,17 +34,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Thousands of partitions of one broker whose fences change at once. */
+/** Thousands of partitions of one broker whose fences change at the same time. */
 @Tag("scale")
 final class ManyPartitionsIT {
     private static final int NODE = 1;
-    /** The controller logs one for each 50 partitions, whose replicas are noted together; far less than one for each partition. */
+    /**
+     * The controller logs one line for every 50 partitions, whose replicas are recorded together. The limit is far below one line per
+     * partition.
+     */
     private static final int MAX_LINES = 400;
-    /** What the controller takes in one request, with room for the topic's own records. */
+    /** The most that the controller accepts in one request, with room for the topic's own records. */
     private static final int MAX_PARTITIONS_AT_ONCE = 5_000;
     /** A log costs the broker several flushes, which are slow on a busy disk. */
     private static final Duration CREATION = Duration.ofMinutes(10);
-    /** Enough for a 99th percentile that is not the longest. */
+    /** Enough for a p99 that is not the maximum. */
     private static final int LATENCY_RECORDS = 300;
 
     @RegisterExtension
@@ -53,7 +56,7 @@ final class ManyPartitionsIT {
     @Test
     @DisplayName(
             "Late client append: 2400 partitions are fenced in one go: none takes a record once the view is there, others go on")
-    void manyFencesChangeAtOnce() throws Exception {
+    void manyFencesChangeTogether() throws Exception {
         changeAtOnce(3, 800, 768);
     }
 
@@ -102,14 +105,14 @@ final class ManyPartitionsIT {
         node.kill();
     }
 
-    /** Prints how long the change took until it was in force, and what writers of another topic felt of it. */
+    /** Prints how long the change took to take effect, and its impact on the producers of another topic. */
     private static void measure(Bystander bystander, Wide wide, Phase phase) throws Exception {
         int begin = bystander.sent();
         Bystander.Latency before = bystander.latency(begin - LATENCY_RECORDS, begin);
         long startNanos = System.nanoTime();
         wide.putAtOnce(phase);
         long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-        int end = bystander.sent() + 1; // with the record under way
+        int end = bystander.sent() + 1; // Includes the record in flight.
         BridgeCluster.until("the record under way is written", () -> bystander.sent() >= end);
         System.out.printf(
                 "%d partitions to %s: in force after %d ms; another topic: %s%n",

@@ -19,7 +19,7 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
-/** Partition 0 of a fenced topic, and what a daemon does to it. Not thread-safe. */
+/** Partition 0 of a fenced topic, with the operations that a daemon performs on it. Not thread-safe. */
 final class Mirrored {
     static final int BLOCK = 1 << 20;
     private static final MirrorRef REF = Fences.REF;
@@ -53,7 +53,7 @@ final class Mirrored {
     /** Appends batches of a source's idempotent producer, of three records each, in one leader epoch. */
     void append(int epoch, long producerId, int... sequences) throws Exception {
         AtomicInteger leader = new AtomicInteger();
-        // Asked anew each time: the broker that is asked may not have heard of the last election.
+        // Queried again each time, because the queried broker may not know of the last election yet.
         BridgeCluster.until("a leader of " + name + " that knows it", () -> {
             leader.set(leader());
             return describe(leader.get()).leader();
@@ -61,7 +61,7 @@ final class Mirrored {
         appendAt(leader.get(), epoch, producerId, sequences);
     }
 
-    /** As {@link #append} at a node that leads, or will in a moment: where another one cannot be asked. */
+    /** Like {@link #append}, but on a node that leads or is about to lead, for cases in which another node cannot be queried. */
     void appendAt(int leader, int epoch, long producerId, int... sequences) throws Exception {
         BridgeCluster.until(
                 "leader " + leader + " knows it", () -> describe(leader).leader());

@@ -92,7 +92,7 @@ final class OfflineCheckIT {
     }
 
     @Test
-    void anUnknownLineIsRefusedWithTheKnownOnes() throws Exception {
+    void anUnknownVersionIsRejectedWithTheKnownOnes() throws Exception {
         copyJars("3.9.2");
         ToolRun run = check("check", libs.toString());
         assertThat(run.exitCode()).isEqualTo(1);
@@ -100,7 +100,7 @@ final class OfflineCheckIT {
     }
 
     @Test
-    void theLinkCheckDecidesAboutAVendorBuildWhoseLineIsNamed() throws Exception {
+    void theLinkCheckDecidesAboutAVendorBuildWhoseVersionIsNamed() throws Exception {
         copyJars("4.1.2");
         // The first jar by name supplies the version.
         try (FileSystem jar = FileSystems.newFileSystem(libs.resolve("0-vendor.jar"), Map.of("create", "true"))) {
@@ -136,7 +136,7 @@ final class OfflineCheckIT {
     }
 
     @Test
-    void eachMissingMemberIsALine() throws Exception {
+    void eachMissingMemberIsPrintedOnItsOwnLine() throws Exception {
         copyJars("4.4.0");
         List<Path> storage;
         try (var files = Files.list(libs)) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Producer ids of the mirrored part after a stop, on every leader that comes. */
+/** The producer ids of the mirrored records after a stop, on every later leader. */
 @Tag("bridge")
 final class ProducerResetIT {
     @RegisterExtension
@@ -29,14 +29,14 @@ final class ProducerResetIT {
     @Test
     @DisplayName(
             "Mirrored producer state: no new record is taken for a repetition of a mirrored one, no repetition for a new one")
-    void holdsOnEveryLeader() throws Exception {
+    void theResetAppliesOnEveryLeader() throws Exception {
         forget("4.4.0");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"4.1.2", "4.2.1", "4.3.1"})
     @DisplayName("Mirrored producers are forgotten on the other broker lines, too")
-    void holdsOnTheOtherLines(String version) throws Exception {
+    void theResetAppliesOnTheOtherKafkaVersions(String version) throws Exception {
         forget(version);
     }
 
@@ -83,7 +83,7 @@ final class ProducerResetIT {
         return new RawProducer.Answer(Errors.NONE, offset);
     }
 
-    /** Sends to the leader, again only while that one does not know yet that it leads. */
+    /** Sends to the leader, and retries only while the leader does not know yet that it leads. */
     private static RawProducer.Answer send(BridgeCluster cluster, Mirrored topic, long producerId, int sequence) {
         RawProducer.Answer[] answer = new RawProducer.Answer[1];
         BridgeCluster.until("an answer of the leader", () -> {

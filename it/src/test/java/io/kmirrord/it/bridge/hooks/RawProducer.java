@@ -19,8 +19,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /**
- * A producer that sends exactly the given producer id, epoch and sequence, one batch of three records, and
- * neither asks for metadata nor tries again. Produce version 9.
+ * A producer that sends exactly the given producer id, epoch and sequence, one batch of three records, and neither requests metadata nor
+ * retries. Produce version 9.
  */
 public final class RawProducer implements AutoCloseable {
     private static final short VERSION = 9;
@@ -43,7 +43,7 @@ public final class RawProducer implements AutoCloseable {
         socket.setTcpNoDelay(true);
     }
 
-    /** Answer of the broker: the offset is -1 where it refused. */
+    /** The broker's response. The offset is -1 if the broker rejected the batch. */
     public record Answer(Errors error, long offset) {}
 
     public Answer send(String topic, int partition, long producerId, short epoch, int sequence) throws IOException {

@@ -44,8 +44,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Transactions and the fence under every version of the transaction protocol. Below version 2 a producer makes the
- * fenced partition part of its transaction before it sends there, so its marker comes although no record landed.
+ * Transactions and the fence under every version of the transaction protocol. Below version 2 a producer makes the fenced partition part of
+ * its transaction before it sends to it, so the marker arrives although no record was appended.
  */
 @Tag("bridge")
 final class TransactionVersionIT {
@@ -69,7 +69,7 @@ final class TransactionVersionIT {
     @ValueSource(shorts = {2, 1, 0})
     @DisplayName(
             "Markers at a fence: a refused transaction aborts, its id and producer stay usable, no stray marker lands")
-    void refusedTransactionsLeaveNothing(short level) throws Exception {
+    void rejectedTransactionsLeaveNothing(short level) throws Exception {
         finalizeAt(level);
         String name = "refused-" + level;
         TopicPartition fenced = new TopicPartition(name, 0);
@@ -82,7 +82,7 @@ final class TransactionVersionIT {
                     .as("the coordinator owes the fenced partition a marker")
                     .isEqualTo(level < 2);
             producer.abortTransaction();
-            // Where its epoch was not raised by the abort, the producer asks for another one at once.
+            // If the abort did not bump its epoch, the producer immediately requests another one.
             awaitState(name, TransactionState.COMPLETE_ABORT, TransactionState.EMPTY);
             producer.beginTransaction();
             Clients.send(producer, "open", 0, "after");
@@ -94,7 +94,7 @@ final class TransactionVersionIT {
             assertThatThrownBy(() -> Clients.send(successor, name, 0, "x"))
                     .isInstanceOf(PolicyViolationException.class);
         }
-        // The next one with the id aborts what its predecessor left open.
+        // The next producer with the id aborts the transaction that its predecessor left open.
         try (Producer<String, String> successor = Clients.transactional(bootstrap, name)) {
             successor.beginTransaction();
             Clients.send(successor, "open", 0, "successor");
@@ -108,8 +108,7 @@ final class TransactionVersionIT {
     }
 
     /**
-     * Neither the leader nor the coordinator, which is the same broker here, has a word for each marker
-     * (hazards.md#log-flood).
+     * Neither the leader nor the coordinator, which is the same broker in this test, logs a message for each marker (hazards.md#log-flood).
      */
     private static void assertNoErrorLine(String topic) throws IOException {
         assertThat(Files.readAllLines(cluster.kafka().node(NODE).logFile()))
@@ -180,7 +179,7 @@ final class TransactionVersionIT {
         }
     }
 
-    /** What {@code kafka-transactions.sh abort} does. */
+    /** Does the same as {@code kafka-transactions.sh abort}. */
     private static void abortByHand(TopicPartition partition) throws Exception {
         ProducerState open = Objects.requireNonNull(cluster.admin()
                         .describeProducers(List.of(partition))

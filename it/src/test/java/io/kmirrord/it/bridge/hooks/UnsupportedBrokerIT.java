@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A broker whose members the bridge does not find: here the adapter of another line is forced on it. */
+/** A broker whose members the bridge does not find, because the test forces another Kafka version's adapter on it. */
 @Tag("invariant")
 final class UnsupportedBrokerIT {
     @RegisterExtension
@@ -32,7 +32,7 @@ final class UnsupportedBrokerIT {
     @Test
     @DisplayName(
             "Unsupported broker: the broker serves, the bridge refuses everything with the list, and says what it cannot hold")
-    void unsupportedBrokersServeAndTheBridgeRefusesWithTheList() throws Exception {
+    void unsupportedBrokersServeAndTheBridgeRejectsWithTheMissingMembers() throws Exception {
         BridgeCluster cluster =
                 BridgeCluster.start(CLUSTERS, "one", KafkaCluster.builder().brokers(1));
         UUID id = Fences.create(cluster, "mirrored", 1, 1);

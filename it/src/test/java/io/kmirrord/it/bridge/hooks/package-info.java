@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The hooks of the storage bridge, asked as clients and operators meet them, on real brokers. */
+/** Tests the hooks of the storage bridge on real brokers, from the perspective of clients and operators. */
 @NullMarked
 package io.kmirrord.it.bridge.hooks;
 

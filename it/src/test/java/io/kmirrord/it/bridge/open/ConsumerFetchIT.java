@@ -109,7 +109,7 @@ final class ConsumerFetchIT {
 
     @Test
     @DisplayName("A consumer whose committed offset was cut away is told of it, as in any Kafka cluster")
-    void aConsumerAheadOfACutIsTold() throws Exception {
+    void aConsumerAheadOfATruncationIsNotified() throws Exception {
         MirrorTopic topic = MirrorTopic.create(bridges, "cut");
         topic.begin();
         topic.append(0, Batches.plain(0, 3, 1, "x"), Batches.plain(3, 3, 5, "lost"));
@@ -165,7 +165,7 @@ final class ConsumerFetchIT {
         }
     }
 
-    /** Without a reset policy: what cannot go on from the committed offset says so. */
+    /** Has no reset policy, so a consumer that cannot continue from the committed offset reports an error. */
     private static Consumer<String, String> consumer(String group) {
         return new KafkaConsumer<>(
                 Map.of(

@@ -39,12 +39,15 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Real producers on a topic after its stop: their ids are those of the mirrored part. */
 @Tag("bridge")
 final class LiveProducersIT {
-    /** Brokers take ids in blocks of so many (stock {@code ProducerIdsBlock}), each from its block's start on. */
+    /** Brokers allocate ids in blocks of this size (stock {@code ProducerIdsBlock}), each starting at the beginning of its block. */
     private static final int BLOCK = 1000;
 
     private static final int BLOCKS = 6;
     private static final int IDS_OF_A_BLOCK = 8;
-    /** Of a transaction that lasts while a broker is killed and started: on a busy machine that takes more than half a minute. */
+    /**
+     * The timeout of a transaction that stays open while a broker is killed and restarted, which takes more than half a minute on a busy
+     * machine.
+     */
     private static final int PATIENT_MS = 300_000;
 
     @RegisterExtension
@@ -121,7 +124,8 @@ final class LiveProducersIT {
         node.restart();
         topic.awaitInSync(3);
         node.kill();
-        // All of them: recovery after a kill starts from that of the last segment, and drops a newer one unread.
+        // All snapshots, because recovery after a kill starts from the snapshot of the last segment, and drops a newer
+        // one unread.
         List<Path> snapshots = snapshots(node, topic);
         assertThat(snapshots).isNotEmpty();
         for (Path snapshot : snapshots) {
@@ -202,7 +206,7 @@ final class LiveProducersIT {
         TopicPartition partition = new TopicPartition(topic.name(), 0);
         Map<Long, String> read = new TreeMap<>();
         try (ClusterReader reader = new ClusterReader("three", bridges.kafka().bootstrapServers())) {
-            // Not to the last stable offset: brokers answer a commit before its marker is written.
+            // Not to the last stable offset: brokers respond to a commit before its marker is written.
             long end = reader.offsets(partition).highWatermark();
             reader.read(
                     partition,

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A log directory that breaks under an append. */
+/** A log directory that fails during an append. */
 @Tag("bridge")
 final class LogDirFailureIT {
     private static final int NODE = 1;
@@ -31,11 +31,11 @@ final class LogDirFailureIT {
 
     @Test
     @DisplayName("An append that meets a broken log dir fails with STORAGE_ERROR; the broker and the other dir go on")
-    void aBrokenLogDirFailsItsPartitionsAlone() throws Exception {
+    void aFailedLogDirFailsOnlyItsOwnPartitions() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS, "dirs", KafkaCluster.builder().version("4.4.0").logDirsPerBroker(2));
         KafkaNode node = bridges.kafka().node(NODE);
-        // The first dir holds the metadata log too: its loss ends any broker.
+        // The first log dir also holds the metadata log, whose loss stops any broker.
         Path second = node.logDirs().get(1);
         MirrorTopic breaks = topicIn(bridges, second, "breaks");
         MirrorTopic stays = topicIn(bridges, node.logDirs().get(0), "stays");
@@ -67,7 +67,9 @@ final class LogDirFailureIT {
         assertThat(node.isAlive()).isTrue();
     }
 
-    /** Kafka waits for such a follower, whose broker lives, and looks again with the next append: a dead source has none. */
+    /**
+     * Kafka waits for such a follower, whose broker is still running, and checks again on the next append. A dead source sends no appends.
+     */
     @Test
     void theHighWatermarkPassesAFollowerThatLostItsLogDir() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(
@@ -98,7 +100,7 @@ final class LogDirFailureIT {
 
     private record Followed(MirrorTopic topic, KafkaNode follower) {}
 
-    /** Makes topics until one has a follower whose log is in its second log dir. */
+    /** Creates topics until one has a follower whose log is in its second log dir. */
     private static Followed followedFromSecondDir(BridgeCluster bridges) throws BridgeException {
         for (int i = 0; i < 10; i++) {
             MirrorTopic topic =
@@ -115,7 +117,7 @@ final class LogDirFailureIT {
         throw new AssertionError("no topic of 10 has a follower in a second log dir");
     }
 
-    /** Makes topics until one has its log in the directory. */
+    /** Creates topics until one has its log in the directory. */
     private static MirrorTopic topicIn(BridgeCluster bridges, Path dir, String name) throws BridgeException {
         for (int i = 0; i < 10; i++) {
             MirrorTopic topic =

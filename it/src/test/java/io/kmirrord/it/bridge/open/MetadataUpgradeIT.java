@@ -98,7 +98,7 @@ final class MetadataUpgradeIT {
                 .maxVersionLevel();
     }
 
-    /** Every node has the fence, a client is refused by name, and nothing of it is in the log. */
+    /** Every node has the fence, a client's write is rejected with a policy violation, and the log is unchanged. */
     private static void assertFenced(BridgeCluster bridges, MirrorTopic topic, long end) throws Exception {
         for (KafkaNode node : bridges.kafka().nodes()) {
             assertThat(bridges.call(node.id(), new Request.Describe(List.of()), Response.Description.class)

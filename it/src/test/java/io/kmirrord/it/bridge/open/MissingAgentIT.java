@@ -26,7 +26,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** One broker of a fenced cluster was restarted without the agent: the hole that no plug-in can close, and its end. */
+/**
+ * One broker of a fenced cluster was restarted without the agent. Tests this hole, which no plug-in can close, and the recovery from it.
+ */
 @Tag("bridge")
 final class MissingAgentIT {
     private static final int SOURCE_EPOCH = 4;
@@ -36,7 +38,7 @@ final class MissingAgentIT {
 
     @Test
     @DisplayName("Missing agent: what a leader without agent took is named by its offset once the agent is back")
-    void aWriteTakenByALeaderWithoutAgentIsFoundAndNamed() throws Exception {
+    void aWriteAcceptedByALeaderWithoutTheAgentIsDetectedAndReported() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS, "three", KafkaCluster.builder().brokers(3).version("4.4.0"));
         MirrorTopic written = mirrored(bridges, "written");

@@ -15,8 +15,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.MessageUtil;
 
 /**
- * One fetch of partition 0 as a consumer that says where its history ends: the Java client leaves lastFetchedEpoch out.
- * Fetch version 12. Stateless.
+ * One fetch of partition 0 as a consumer that sends its last fetched epoch: the Java client leaves lastFetchedEpoch out. Fetch version 12.
+ * Stateless.
  */
 final class RawFetch {
     private static final short VERSION = 12;
@@ -24,7 +24,7 @@ final class RawFetch {
 
     private RawFetch() {}
 
-    /** Answer of the broker; a diverging epoch of -1 is none. */
+    /** The broker's response. A diverging epoch of -1 means none. */
     record Answer(Errors error, int divergingEpoch, long divergingEndOffset, int bytes) {}
 
     static Answer fetch(String address, String topic, long offset, int currentLeaderEpoch, int lastFetchedEpoch)

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** SIGTERM to a broker whose bridge is busy. */
 @Tag("bridge")
 final class ShutdownIT {
-    /** What systemd and people wait without worry; a broker held by its bridge would need a SIGKILL. */
+    /** A shutdown time that systemd and operators tolerate. A broker that its bridge blocks would need a SIGKILL. */
     private static final Duration BOUND = Duration.ofSeconds(20);
 
     @RegisterExtension
@@ -40,7 +40,7 @@ final class ShutdownIT {
 
     @Test
     @DisplayName("R-P: appends, an AWAIT and a WATCH do not hold up a broker's end, and go on after its restart")
-    void aBusyBridgeDoesNotDelayTheEndOfItsBroker() throws Exception {
+    void aBusyBridgeDoesNotDelayTheShutdownOfItsBroker() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS, "three", KafkaCluster.builder().brokers(3).version("4.4.0"));
         MirrorTopic topic = MirrorTopic.create(bridges, "orders");
@@ -109,10 +109,7 @@ final class ShutdownIT {
         });
     }
 
-    /**
-     * Appends one batch after the other at the node until one fails, and returns with what; counts up to the last end
-     * acknowledged.
-     */
+    /** Appends batches on the node until one fails, and returns the failure. Tracks the last acknowledged end offset. */
     private static CompletableFuture<Throwable> appendUntilRefused(
             BridgeClient client, MirrorTopic topic, AtomicLong acknowledged) {
         CompletableFuture<Throwable> ended = new CompletableFuture<>();

@@ -40,7 +40,7 @@ final class Steps {
         return mark;
     }
 
-    /** Asks the cluster, not the bridges: a node may run without one. */
+    /** Queries the cluster, not the bridges: a node may run without one. */
     static void awaitInSync(Admin admin, String topic, int replicas) {
         BridgeCluster.until(
                 replicas + " replicas of " + topic + " in sync",

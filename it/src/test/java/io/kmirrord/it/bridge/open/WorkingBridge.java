@@ -22,7 +22,7 @@ public final class WorkingBridge {
 
     private WorkingBridge() {}
 
-    /** The fence, the operations and a stop work, and clients go on with an open topic. */
+    /** The fence, the operations and a stop work, and clients continue with an open topic. */
     public static void require(BridgeCluster bridges) throws Exception {
         assertThat(bridges.client(NODE).hello().get(30, TimeUnit.SECONDS).linkProblems())
                 .isEmpty();

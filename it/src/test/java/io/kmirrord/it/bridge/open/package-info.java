@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Cases at the edges of the storage bridge: shutdown, upgrades, missing and foreign agents, broken disks. */
+/** Edge cases of the storage bridge: shutdown, upgrades, missing and foreign agents, and failed disks. */
 @NullMarked
 package io.kmirrord.it.bridge.open;
 

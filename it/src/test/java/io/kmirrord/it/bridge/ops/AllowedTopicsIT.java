@@ -59,7 +59,7 @@ final class AllowedTopicsIT {
     }
 
     @Test
-    void topicsThatAreNoMirrorsAreNotReadAndOneThatIsNoLongerAllowedCanStillBeStopped() throws Exception {
+    void nonMirrorTopicsAreNotReadAndATopicThatIsNoLongerAllowedCanStillBeStopped() throws Exception {
         MirrorTopic orders = MirrorTopic.create(bridges, "orders");
         orders.begin();
         orders.append(0, Batches.plain(0, 3, 1, "x"));

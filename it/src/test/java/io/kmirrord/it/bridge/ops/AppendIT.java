@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests which requests APPEND and BEGIN accept and refuse, at one broker that is its own controller. */
+/** Tests which requests APPEND and BEGIN accept and reject, on one broker that is its own controller. */
 @Tag("invariant")
 final class AppendIT {
     private static final int NODE = 1;
@@ -51,7 +51,7 @@ final class AppendIT {
     }
 
     @Test
-    void ofTwoTokensTheNewerWins() throws BridgeException {
+    void theNewerOfTwoTokensWins() throws BridgeException {
         MirrorTopic topic = MirrorTopic.create(bridges, "two-tokens");
         Request.Begin begin = new Request.Begin(topic.ref(), topic.partition(), MirrorTopic.FIRST_EPOCH, -1);
         long sleeper = bridges.call(NODE, begin, Response.Begun.class).token();
@@ -72,7 +72,7 @@ final class AppendIT {
     }
 
     @Test
-    void aTokenDiesWithCutRestartStopAndEpoch() throws BridgeException {
+    void aTokenIsInvalidatedByATruncationARestartAStopOrANewEpoch() throws BridgeException {
         MirrorTopic topic = begun("token-deaths");
         topic.append(0, Batches.plain(0, 2, 1, "x"), Batches.plain(2, 2, 1, "y"));
         topic.truncate(2, 1);
@@ -100,7 +100,7 @@ final class AppendIT {
     }
 
     @Test
-    void offsetsMustMeetTheEndOfTheLogButForCompactionGaps() throws BridgeException {
+    void offsetsMustMatchTheLogEndExceptForCompactionGaps() throws BridgeException {
         MirrorTopic topic = begun("gaps");
         topic.append(0, Batches.plain(0, 5, 1, "x"));
         BridgeException wrongEnd = topic.refusedAppend(4, Batches.plain(5, 1, 1, "x"));
@@ -273,7 +273,7 @@ final class AppendIT {
     }
 
     @Test
-    void readsComeInWholeBatchesAndAreBounded() throws BridgeException {
+    void readsReturnWholeBatchesAndAreBounded() throws BridgeException {
         MirrorTopic topic = begun("read");
         ByteBuffer first = Batches.plain(0, 5, 1, "x");
         ByteBuffer second = Batches.plain(5, 5, 1, "y");
@@ -314,7 +314,7 @@ final class AppendIT {
     }
 
     @Test
-    void anUnknownTopicAndAnotherLeadershipAreTold() throws BridgeException {
+    void anUnknownTopicAndAnotherLeadershipAreReported() throws BridgeException {
         TopicIdPartition unknown = new TopicIdPartition(UUID.randomUUID(), 0);
         assertThat(bridges.refusal(NODE, new Request.Begin(new MirrorRef("mirror", 1), unknown, 0, -1))
                         .code())

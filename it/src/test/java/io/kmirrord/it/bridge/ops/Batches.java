@@ -62,7 +62,7 @@ public final class Batches {
         return builder.build().buffer().duplicate();
     }
 
-    /** Returns a batch of about so many bytes, which no compression helps. */
+    /** Returns an incompressible batch of about the given size. */
     public static ByteBuffer large(long base, int epoch, int bytes) {
         StringBuilder text = new StringBuilder(bytes);
         new Random(base).ints(bytes, 'a', 'z' + 1).forEach(letter -> text.append((char) letter));
@@ -77,7 +77,7 @@ public final class Batches {
                 .duplicate();
     }
 
-    /** Makes the checksum right after a field was changed. */
+    /** Recomputes the checksum after a field was changed. */
     public static ByteBuffer reseal(ByteBuffer batch) {
         CRC32C crc = new CRC32C();
         crc.update(batch.duplicate().position(batch.position() + 21));

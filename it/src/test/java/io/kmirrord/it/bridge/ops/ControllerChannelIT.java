@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Operations of the active controller from brokers that are not it, and from whoever is no broker. */
+/** Operations of the active controller that are requested by other brokers, and by clients that are not brokers. */
 @Tag("storage")
 final class ControllerChannelIT {
     private static final int BLOCK = 1 << 20;
@@ -49,7 +49,10 @@ final class ControllerChannelIT {
         live("4.1.2", true, true);
     }
 
-    /** EveryLineIT has all lines with plain listeners and combined nodes, ControllerIT plain ones and controllers apart. */
+    /**
+     * EveryLineIT covers all Kafka versions with plaintext listeners and combined nodes, and ControllerIT covers plaintext listeners with
+     * dedicated controllers.
+     */
     @ParameterizedTest
     @CsvSource({
         "4.2.1, true, true",
@@ -64,7 +67,7 @@ final class ControllerChannelIT {
         "4.3.1, true, false",
         "4.4.0, false, false"
     })
-    void onEveryLine(String version, boolean dedicated, boolean secured) throws Exception {
+    void onEveryKafkaVersion(String version, boolean dedicated, boolean secured) throws Exception {
         live(version, dedicated, secured);
     }
 
@@ -97,7 +100,7 @@ final class ControllerChannelIT {
         }
     }
 
-    /** Everybody is the same user here, as where no listener asks who comes. */
+    /** All connections have the same principal, as in a cluster whose listeners do not authenticate. */
     private static KafkaClusterBuilder authorized(KafkaClusterBuilder builder) {
         return builder.property("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .property("super.users", "User:ANONYMOUS");
@@ -178,7 +181,7 @@ final class ControllerChannelIT {
                 .createAcls(List.of(
                         new AclBinding(
                                 cluster, new AccessControlEntry("User:alice", "*", operation, AclPermissionType.ALLOW)),
-                        // Of the test itself, which may do everything as long as there is no ACL.
+                        // The ACL of the test itself, which has all permissions as long as there is no ACL.
                         new AclBinding(
                                 cluster,
                                 new AccessControlEntry(

@@ -48,7 +48,7 @@ final class ControllerFailureIT {
     private final AtomicInteger done = new AtomicInteger();
 
     @Test
-    void eachOperationIsDoneOnceAndReportedAsItIs() throws Exception {
+    void eachOperationIsExecutedOnceAndReportedAccurately() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS, "failing", KafkaCluster.builder().brokers(2).dedicatedControllers(3));
         List<UUID> topics = new ArrayList<>();
@@ -104,7 +104,7 @@ final class ControllerFailureIT {
         return null;
     }
 
-    /** As a daemon does: again while nothing is known of it, never after a refusal. */
+    /** Like a daemon, retries while the outcome is unknown, but never after a rejection. */
     private void ask(BridgeCluster bridges, int broker, Request request) throws BridgeException {
         while (true) {
             try {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests what the active controller writes and refuses: dedicated controllers and two brokers. */
+/** Tests what the active controller writes and rejects, with dedicated controllers and two brokers. */
 @Tag("storage")
 final class ControllerIT {
     @RegisterExtension
@@ -53,7 +53,7 @@ final class ControllerIT {
     }
 
     @Test
-    void everyNodeHandsOnToTheActiveController() throws BridgeException {
+    void everyNodeForwardsToTheActiveController() throws BridgeException {
         for (KafkaNode node : bridges.kafka().nodes()) {
             bridges.call(node.id(), new Request.ReserveProducerIds(1_000_000), Response.Written.class);
         }
@@ -91,7 +91,7 @@ final class ControllerIT {
     }
 
     @Test
-    void aFenceIsMovedByWhoKnowsTheTopicOnly() throws BridgeException {
+    void aFenceMoveMustMatchTheTopicsPartitionCountAndEpochs() throws BridgeException {
         UUID id = UUID.randomUUID();
         bridges.write(create(id, "moved", 2_000_000, fence(1, Phase.MIRRORING), Map.of()));
         Fence low = new Fence("mirror", 1, Phase.STOPPING, 1 << 20, new TreeMap<>());
@@ -201,7 +201,7 @@ final class ControllerIT {
     }
 
     @Test
-    void watchTellsOfReplicasLeadershipAndTheClaim() throws BridgeException {
+    void watchReportsReplicasLeadershipAndTheClaim() throws BridgeException {
         UUID id = UUID.randomUUID();
         TopicIdPartition partition = new TopicIdPartition(id, 0);
         Map<TopicIdPartition, Response.LocalReplica> local = new ConcurrentHashMap<>();

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Cuts, restarts and their barriers on three brokers, with replicas paused, dead and moving. */
+/** Truncations, restarts and their barriers on three brokers, with replicas paused, dead and moving. */
 @Tag("storage")
 final class CutIT {
     @RegisterExtension
@@ -57,7 +57,7 @@ final class CutIT {
     }
 
     @Test
-    void onlyBatchBoundariesAreCut() throws BridgeException {
+    void truncationsAreOnlyAllowedAtBatchBoundaries() throws BridgeException {
         MirrorTopic topic = MirrorTopic.create(bridges, "boundaries");
         topic.begin();
         topic.append(0, Batches.plain(0, 4, 1, "x"), Batches.plain(4, 4, 1, "y"), Batches.plain(12, 4, 2, "z"));
@@ -76,7 +76,7 @@ final class CutIT {
     }
 
     @Test
-    void whatWasAppendedSinceTheCallerLookedIsNotRemoved() throws BridgeException {
+    void batchesAppendedSinceTheCallersCheckAreNotRemoved() throws BridgeException {
         MirrorTopic topic = MirrorTopic.create(bridges, "slept");
         int leader = topic.awaitLeader();
         Request restartOfTheEmpty = topic.restartRequest(40, 20_000);
@@ -102,7 +102,7 @@ final class CutIT {
     }
 
     @Test
-    void aRestartThatTimedOutGoesOnWhereItWasUntilSomethingIsAppended() throws BridgeException {
+    void aRestartThatTimedOutResumesUntilSomethingIsAppended() throws BridgeException {
         MirrorTopic topic = MirrorTopic.create(bridges, "repeated");
         topic.begin();
         topic.append(0, Batches.plain(0, 4, 1, "x"), Batches.plain(4, 4, 3, "y"));
@@ -142,7 +142,7 @@ final class CutIT {
     }
 
     @Test
-    void aCutThatLeavesNoEpochIsARestart() throws BridgeException {
+    void aTruncationThatLeavesNoEpochIsARestart() throws BridgeException {
         MirrorTopic topic = MirrorTopic.create(bridges, "no-epoch");
         topic.begin();
         topic.append(0, Batches.plain(0, 4, 1, "x"), Batches.plain(4, 4, 1, "y"));
@@ -165,7 +165,7 @@ final class CutIT {
     }
 
     @Test
-    void appendsOfCutEpochsWaitForAPausedReplicaAndHigherOnesNeedNot() throws BridgeException {
+    void appendsInTruncatedEpochsWaitForAPausedReplicaAndHigherOnesNeedNot() throws BridgeException {
         MirrorTopic topic = MirrorTopic.create(bridges, "paused");
         topic.begin();
         topic.append(0, Batches.plain(0, 4, 1, "x"), Batches.plain(4, 4, 3, "y"));
@@ -175,7 +175,7 @@ final class CutIT {
         Request cut = topic.truncateRequest(4, 3);
         follower.pause();
         try {
-            // Only the leader is asked: the paused node would not answer.
+            // Only the leader is queried, because the paused node would not respond.
             assertThat(bridges.call(leader, cut, Response.Cut.class)).isEqualTo(new Response.Cut(4, 3));
             topic.beginAt(leader, MirrorTopic.FIRST_EPOCH);
             BridgeException held = bridges.refusal(leader, topic.appendRequest(4, Batches.plain(4, 4, 3, "other")));
@@ -199,7 +199,7 @@ final class CutIT {
     }
 
     @Test
-    void aCutThatTheNextLeaderRepeatsWaitsForEveryReplica() throws BridgeException {
+    void aTruncationThatTheNextLeaderRepeatsWaitsForEveryReplica() throws BridgeException {
         MirrorTopic topic = MirrorTopic.create(bridges, "successor");
         topic.begin();
         topic.append(0, Batches.plain(0, 4, 1, "x"), Batches.plain(4, 4, 1, "y"));
@@ -333,7 +333,7 @@ final class CutIT {
     }
 
     @Test
-    void whereCompactionPassedTheCutThePartitionIsCopiedInFull() throws BridgeException {
+    void aPartitionCompactedPastTheTruncationPointIsReplicatedFromScratch() throws BridgeException {
         MirrorTopic topic = MirrorTopic.create(
                 bridges,
                 "compacted",
@@ -365,7 +365,7 @@ final class CutIT {
     }
 
     @Test
-    void aMovingLogIsNotCutAndTakesAppendsUntilItIsSwappedIn() throws Exception {
+    void aMovingLogIsNotTruncatedAndAcceptsAppendsUntilItIsSwappedIn() throws Exception {
         MirrorTopic topic = MirrorTopic.create(bridges, "moving");
         topic.begin();
         long end = 0;

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Cuts while a replica is eligible as leader (KIP-966) without being in sync. */
+/** Truncations while a replica is eligible as leader (KIP-966) without being in sync. */
 @Tag("storage")
 final class EligibleReplicasIT {
     private static final int LOCAL = 1 << 20;
@@ -43,7 +43,7 @@ final class EligibleReplicasIT {
 
     @BeforeAll
     static void start() throws Exception {
-        // A controller of its own: the partition is to lose two of three brokers.
+        // A dedicated controller, because the partition will lose two of its three brokers.
         bridges = BridgeCluster.start(
                 CLUSTERS, "elr", KafkaCluster.builder().brokers(3).dedicatedControllers(1));
         admin = CLUSTERS.manage(bridges.kafka().admin());
@@ -104,7 +104,7 @@ final class EligibleReplicasIT {
     @Test
     @DisplayName(
             "Replica that missed a cut: an eligible member that leads after a failover's truncation undoes it on all replicas")
-    void anEligibleMemberThatLeadsUndoesTheCutAlike() throws Exception {
+    void anEligibleMemberThatLeadsUndoesTheTruncationOnAllReplicas() throws Exception {
         Case started = leaveOneInSync("leads");
         MirrorTopic topic = started.topic;
         topic.phase(Phase.STOPPING, LOCAL);
@@ -152,7 +152,7 @@ final class EligibleReplicasIT {
         }
     }
 
-    /** A topic of 11 records whose leader is alone in sync; one replica is eligible, one not even that. */
+    /** A topic of 11 records whose leader is the only in-sync replica. One other replica is eligible, and one is not. */
     private record Case(MirrorTopic topic, int leader, KafkaNode eligible, KafkaNode gone) {}
 
     private static Case leaveOneInSync(String name) throws Exception {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Thousands of leader epochs rise at once, while brokers heartbeat to the same controller and others produce. */
+/** Thousands of leader epochs are raised at the same time, while brokers heartbeat to the same controller and clients produce. */
 @Tag("scale")
 final class EpochStormIT {
     private static final int CONTROLLER = 101;
@@ -111,7 +111,7 @@ final class EpochStormIT {
         }
     }
 
-    /** Asks a broker for the epochs of all topics at once, and waits until every leader has its own. */
+    /** Requests new epochs for all topics from a broker at the same time, and waits until every leader has its epoch. */
     private static void raiseAll(BridgeCluster cluster, List<MirrorTopic> topics, int base) throws Exception {
         Map<Integer, Integer> epochs = new HashMap<>();
         for (int partition = 0; partition < PARTITIONS; partition++) {
@@ -128,7 +128,7 @@ final class EpochStormIT {
         awaitEpochs(cluster, topics, epochs);
     }
 
-    /** Waits until every partition is led, in its wanted epoch where one is given. */
+    /** Waits until every partition has a leader, in the desired epoch if one is given. */
     private static void awaitEpochs(BridgeCluster cluster, List<MirrorTopic> topics, Map<Integer, Integer> wanted) {
         for (MirrorTopic topic : topics) {
             boolean reached = Poll.until(CREATION, () -> {

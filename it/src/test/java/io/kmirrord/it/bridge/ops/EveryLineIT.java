@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One life of a mirror topic through every operation, on every broker line, with a kill of all nodes at the end. */
+/** Takes a mirror topic through every operation of its life cycle, on every Kafka version, and kills all nodes at the end. */
 @Tag("versions")
 final class EveryLineIT {
     private static final int BLOCK = 1 << 20;
@@ -48,10 +48,10 @@ final class EveryLineIT {
         live(version);
     }
 
-    /** Every build has ByteEqualityIT and ProducerResetIT on these lines, and all other tests of operations on the newest. */
+    /** Every build has ByteEqualityIT and ProducerResetIT on these Kafka versions, and all other tests of operations on the newest. */
     @ParameterizedTest
     @ValueSource(strings = {"4.2.2", "4.3.1", "4.4.0"})
-    void everyOperationWorksOnTheOtherLines(String version) throws Exception {
+    void everyOperationWorksOnTheOtherKafkaVersions(String version) throws Exception {
         live(version);
     }
 
@@ -138,7 +138,7 @@ final class EveryLineIT {
         return requests;
     }
 
-    /** The brokers' metrics are where the bridge looks for them. What the bridge appended, and what daemons write, is not counted. */
+    /** The brokers' metrics are where the bridge expects them. Appends of the bridge and writes of daemons are not counted. */
     private static void timeProducers(BridgeCluster bridges) throws Exception {
         assertThat(requests(bridges)).isZero();
         for (String topic : List.of("open", "__mirror_state")) {

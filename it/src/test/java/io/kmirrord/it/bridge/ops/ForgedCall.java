@@ -26,14 +26,14 @@ import org.apache.kafka.common.requests.AllocateProducerIdsResponse;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
 
-/** Call of a bridge to the active controller, sent by somebody else. Stateless. */
+/** A bridge's request to the active controller, sent by a client that is not a bridge. Stateless. */
 final class ForgedCall {
     private static final int TAG = 0x6b6d0000;
     private static final long TIMEOUT_MS = 30_000;
 
     private ForgedCall() {}
 
-    /** Sends a request to the controller at a port of this machine and returns what it answers. */
+    /** Sends a request to the controller at a port of this machine and returns its response. */
     static AllocateProducerIdsResponseData send(int port, Map<String, Object> client, Request request)
             throws IOException {
         Node controller = new Node(1, "127.0.0.1", port);

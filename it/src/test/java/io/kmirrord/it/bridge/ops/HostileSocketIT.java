@@ -39,8 +39,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Hostile input on the socket of a real broker, with a mirror and a client of another topic under way: a typed error
- * or a closed connection, and nothing else. What the socket's server does in detail is tested beside it.
+ * Hostile input on the socket of a real broker, while a mirror and a client of another topic are active, causes a typed error or a closed
+ * connection and nothing else. The details of the socket server are covered by its own tests.
  */
 @Timeout(240)
 @Tag("push")
@@ -49,7 +49,7 @@ final class HostileSocketIT {
     private static final int MAX_CONNECTIONS = 20;
     private static final int MAX_FRAME_BYTES = 1 << 20;
     private static final int ROUNDS = 300;
-    /** The bridge's own lines about bad peers are limited to one per kind and minute. */
+    /** The bridge's log lines about bad peers are limited to one per kind and minute. */
     private static final int MAX_LINES = 10;
 
     @RegisterExtension
@@ -65,7 +65,7 @@ final class HostileSocketIT {
     private int linesBefore;
     private int sentBefore;
 
-    /** All that a request could change. */
+    /** All state that a request could change. */
     private record State(
             Map<UUID, Fence> fences,
             Set<String> topics,
@@ -154,7 +154,7 @@ final class HostileSocketIT {
     }
 
     @Test
-    void randomBytesAreRefusedOrClosed() throws Exception {
+    void randomBytesAreRejectedOrCloseTheConnection() throws Exception {
         for (int i = 0; i < ROUNDS; i++) {
             try (RawSocket peer = i % 2 == 0 ? new RawSocket(socket) : RawSocket.greeted(socket)) {
                 assertRefusedOrClosed(peer.write(noise()).end());
@@ -163,7 +163,7 @@ final class HostileSocketIT {
     }
 
     @Test
-    void randomBodiesOfEveryRequestAreRefused() throws Exception {
+    void randomBodiesOfEveryRequestAreRejected() throws Exception {
         for (int i = 0; i < ROUNDS; i++) {
             try (RawSocket peer = RawSocket.greeted(socket)) {
                 byte[] body = noise();
@@ -174,7 +174,7 @@ final class HostileSocketIT {
         }
     }
 
-    /** The control of this test: what is refused below in pieces does change something as a whole. */
+    /** The control case: the frames that are rejected below when incomplete do have an effect when complete. */
     @Test
     void wholeFramesOfAnAllowedPeerHaveAnEffect() throws Exception {
         MirrorTopic control = MirrorTopic.create(cluster, "control");
@@ -198,7 +198,7 @@ final class HostileSocketIT {
     }
 
     @Test
-    void framesOfAnotherVersionAreToldAndClosed() throws Exception {
+    void framesOfAnotherVersionGetAnErrorAndCloseTheConnection() throws Exception {
         for (Request request : withEffect(topic, "smuggled")) {
             try (RawSocket peer = RawSocket.greeted(socket)) {
                 peer.write(RawSocket.frame(9, 5, request));
@@ -208,7 +208,7 @@ final class HostileSocketIT {
     }
 
     @Test
-    void requestsBeforeHelloAreToldAndClosed() throws Exception {
+    void requestsBeforeHelloGetAnErrorAndCloseTheConnection() throws Exception {
         for (Request request : withEffect(topic, "smuggled")) {
             try (RawSocket peer = new RawSocket(socket)) {
                 peer.write(RawSocket.frame(1, 5, request));
@@ -235,7 +235,7 @@ final class HostileSocketIT {
     }
 
     @Test
-    void oversizedAndNegativeLengthsAreToldAndClosed() throws Exception {
+    void oversizedAndNegativeLengthsGetAnErrorAndCloseTheConnection() throws Exception {
         for (int length : new int[] {MAX_FRAME_BYTES - 3, Integer.MAX_VALUE}) {
             try (RawSocket peer = RawSocket.greeted(socket)) {
                 peer.write(RawSocket.header(length, 1, 5)).write(noise());
@@ -251,7 +251,7 @@ final class HostileSocketIT {
     }
 
     @Test
-    void aCrowdIsToldWhyAndKeepsNobodyOut() throws Exception {
+    void excessConnectionsGetAnErrorAndDoNotAffectExistingOnes() throws Exception {
         List<RawSocket> crowd = new ArrayList<>();
         int told = 0;
         try {
@@ -273,7 +273,7 @@ final class HostileSocketIT {
         }
     }
 
-    /** Requests of which each would change something that is checked. */
+    /** Returns requests that would each change some of the checked state. */
     private static List<Request> withEffect(MirrorTopic topic, String smuggled) throws Exception {
         int epoch = topic.leaderState().leaderEpoch();
         return List.of(

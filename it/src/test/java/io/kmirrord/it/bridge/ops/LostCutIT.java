@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A cut that dies with its leader before anybody fetched what followed. */
+/** A truncation that is lost with its leader before any follower has fetched the later batches. */
 @Tag("storage")
 final class LostCutIT {
     private static final int LOCAL = 1 << 20;
@@ -34,13 +34,13 @@ final class LostCutIT {
     @ValueSource(strings = "4.4.0")
     @DisplayName(
             "Replica that missed a cut: a leader that comes back with epochs above all of its successor's log takes over that log")
-    void aFormerLeaderWithHigherEpochsHealsItself(String version) throws Exception {
+    void aFormerLeaderWithHigherEpochsRecoversAutomatically(String version) throws Exception {
         healsItself(version);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"4.1.2", "4.2.1", "4.3.1"})
-    void aFormerLeaderWithHigherEpochsHealsItselfOnTheOtherLines(String version) throws Exception {
+    void aFormerLeaderWithHigherEpochsRecoversAutomaticallyOnTheOtherKafkaVersions(String version) throws Exception {
         healsItself(version);
     }
 
@@ -68,7 +68,7 @@ final class LostCutIT {
         follower.pause();
         try {
             awaitNoPendingFetch(leader);
-            // Only the leader is asked: the paused node would not answer.
+            // Only the leader is queried, because the paused node would not respond.
             bridges.call(leader.id(), cut, Response.Cut.class);
             topic.beginAt(leader.id(), leaderEpoch);
             // One batch, inside which the successor's log ends.
@@ -78,7 +78,7 @@ final class LostCutIT {
         } finally {
             follower.resume();
         }
-        // Moves the leadership at once, instead of when the session of the dead ends.
+        // Moves the leadership immediately, instead of when the dead broker's session expires.
         try (Admin admin = bridges.kafka().admin()) {
             admin.unregisterBroker(leader.id()).all().get(30, TimeUnit.SECONDS);
         }
@@ -94,7 +94,7 @@ final class LostCutIT {
         bridges.kafka().close();
     }
 
-    /** The response to a pending fetch would tell the follower of the truncation as soon as it resumes. */
+    /** The response to a pending fetch would notify the follower of the truncation as soon as it resumes. */
     private static void awaitNoPendingFetch(KafkaNode leader) throws Exception {
         try (BrokerMeters meters = BrokerMeters.of(leader.pid())) {
             BridgeCluster.until(

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Brokers 4.4.0 on older metadata versions (hazards.md#unsupported-metadata-version), many partitions at once
+ * Kafka 4.4.0 brokers on older metadata versions (hazards.md#unsupported-metadata-version), many partitions at once
  * (hazards.md#metadata-overload) and a full disk (hazards.md#full-disk).
  */
 @Tag("versions")
@@ -57,7 +57,7 @@ final class MetadataVersionIT {
     }
 
     @Test
-    void anUntriedMetadataVersionIsRefusedByEveryOperationOfTheController() throws BridgeException {
+    void anUntestedMetadataVersionIsRejectedByEveryOperationOfTheController() throws BridgeException {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS, "mv-3.9", KafkaCluster.builder().version("4.4.0").metadataVersion("3.9-IV0"));
         BridgeException refusal = bridges.refusedByController(new Request.ReserveProducerIds(70_000));
@@ -66,7 +66,7 @@ final class MetadataVersionIT {
     }
 
     @Test
-    void manyPartitionsAreRaisedInPiecesAndAFullDiskHoldsAppends() throws BridgeException {
+    void epochsOfManyPartitionsAreRaisedInChunksAndAFullDiskBlocksAppends() throws BridgeException {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS,
                 "many",

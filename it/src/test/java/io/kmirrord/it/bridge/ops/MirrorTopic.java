@@ -27,7 +27,7 @@ import java.util.UUID;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Assertions;
 
-/** A topic made by CREATE_TOPIC, partition 0 of which the test mirrors into. Not thread-safe. */
+/** A topic created by CREATE_TOPIC. The test mirrors into its partition 0. Not thread-safe. */
 public final class MirrorTopic {
     public static final int FIRST_EPOCH = 20;
 
@@ -64,7 +64,7 @@ public final class MirrorTopic {
         return topic;
     }
 
-    /** Makes a topic of many partitions and one replica. */
+    /** Creates a topic of many partitions and one replica. */
     public static MirrorTopic wide(BridgeCluster bridges, String name, int partitions) throws BridgeException {
         MirrorTopic topic = new MirrorTopic(bridges, name, UUID.randomUUID());
         bridges.write(topic.createRequest(partitions, 1, Map.of()));
@@ -93,7 +93,7 @@ public final class MirrorTopic {
         return create(bridges, name, bridges.kafka().brokers().size(), Map.of());
     }
 
-    /** Records are old, as those of a mirror are: without retention, unless the configs say otherwise. */
+    /** The records are old, like those of a mirror, so retention is disabled unless the configs set it. */
     public Request.CreateTopic createRequest(int partitions, int replicas, Map<String, String> more) {
         Map<String, String> configs = new TreeMap<>(Map.of("retention.ms", "-1"));
         configs.putAll(more);

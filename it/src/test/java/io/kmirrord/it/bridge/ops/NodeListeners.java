@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Nodes that speak SASL_SSL to each other as {@code User:broker}, with StandardAuthorizer; clients come by a plain listener.
- * {@code User:alice} can log in too, and has no rights of her own. Immutable.
+ * Nodes that connect to each other over SASL_SSL as {@code User:broker}, with StandardAuthorizer; clients use a plaintext listener.
+ * {@code User:alice} can also authenticate, but has no permissions of its own. Immutable.
  */
 final class NodeListeners {
     private static final String LOGIN =
@@ -72,7 +72,7 @@ final class NodeListeners {
                 CertificateAuthority.PASSWORD);
     }
 
-    /** Returns what a client of these listeners needs. */
+    /** Returns the client settings for these listeners. */
     Map<String, Object> client(String user) {
         Map<String, Object> client = new HashMap<>(ssl());
         client.put("security.protocol", "SASL_SSL");

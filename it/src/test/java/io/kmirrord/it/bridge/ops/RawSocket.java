@@ -27,7 +27,7 @@ final class RawSocket implements AutoCloseable {
         in = new DataInputStream(Channels.newInputStream(channel));
     }
 
-    /** Connects and says HELLO, again where connections that were closed a moment ago still count. */
+    /** Connects and sends HELLO. Retries while recently closed connections still count against the limit. */
     static RawSocket greeted(Path socket) {
         RawSocket[] greeted = new RawSocket[1];
         BridgeCluster.until("a bridge that answers HELLO at " + socket, () -> {
@@ -55,7 +55,7 @@ final class RawSocket implements AutoCloseable {
         return all.array();
     }
 
-    /** Returns a header alone, whatever it announces. */
+    /** Returns only a header, whatever length it announces. */
     static byte[] header(int length, int version, int type) {
         return ByteBuffer.allocate(FrameHeader.BYTES)
                 .putInt(length)
@@ -66,7 +66,7 @@ final class RawSocket implements AutoCloseable {
                 .array();
     }
 
-    /** Writes as much as the bridge takes before it closes. */
+    /** Writes as much as the bridge accepts before it closes. */
     RawSocket write(byte[] bytes) {
         ByteBuffer left = ByteBuffer.wrap(bytes);
         try {
@@ -74,18 +74,18 @@ final class RawSocket implements AutoCloseable {
                 channel.write(left);
             }
         } catch (IOException e) {
-            return this; // closed by the bridge: its answer is read all the same
+            return this; // Closed by the bridge. Its response is still read.
         }
         return this;
     }
 
-    /** Says that no more will come. */
+    /** Signals the end of the output. */
     RawSocket end() throws IOException {
         channel.shutdownOutput();
         return this;
     }
 
-    /** Returns the next answer, or empty if the bridge closed the connection. */
+    /** Returns the next response, or empty if the bridge closed the connection. */
     Optional<Response> answer() throws Exception {
         try {
             ByteBuffer header = ByteBuffer.wrap(in.readNBytes(FrameHeader.BYTES));
@@ -95,7 +95,7 @@ final class RawSocket implements AutoCloseable {
             FrameHeader parsed = FrameHeader.read(header, Integer.MAX_VALUE);
             return Optional.of(Frames.decodeResponse(parsed, ByteBuffer.wrap(in.readNBytes(parsed.bodyBytes()))));
         } catch (IOException e) {
-            return Optional.empty(); // reset: closed with our bytes unread
+            return Optional.empty(); // Connection reset: the bridge closed it without reading all bytes.
         }
     }
 

@@ -30,14 +30,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A replica that is taken off the assignment while it is down, and put back: its log is the one from before the cut. */
+/** A replica that is removed from the assignment while it is down, and then added back with its log from before the truncation. */
 @Tag("storage")
 final class ReassignedReplicaIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    void aReplicaReassignedAwayAndBackHealsItselfUnderHigherEpochs() throws Exception {
+    void aReplicaReassignedAwayAndBackRecoversAutomaticallyUnderHigherEpochs() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS, "reassigned", KafkaCluster.builder().brokers(3));
         try (Admin admin = bridges.kafka().admin()) {
@@ -77,7 +77,7 @@ final class ReassignedReplicaIT {
     @ParameterizedTest
     @ValueSource(strings = {"4.1.2", "4.2.1", "4.3.1", "4.4.0"})
     @DisplayName("Returning replica: a replica reassigned away and back around a cut starts anew, whatever the epochs")
-    void aReplicaReassignedAwayAndBackStartsAnewUnderTheSameEpochs(String version) throws Exception {
+    void aReplicaReassignedAwayAndBackStartsFromScratchUnderTheSameEpochs(String version) throws Exception {
         startsAnew(version);
     }
 
@@ -120,7 +120,8 @@ final class ReassignedReplicaIT {
                 topic.assertReplicasEqual();
                 assertThat(emptied(stale, topic)).isEqualTo(1);
             }
-            // Once in sync it is trusted like any other: a restart copies nothing anew, and a cut is made.
+            // Once in sync, the replica is trusted like any other: a restart does not replicate it from scratch, and a
+            // truncation succeeds.
             stale.kill();
             topics.forEach(topic -> topic.awaitInSync(2));
             stale.start();
@@ -136,7 +137,7 @@ final class ReassignedReplicaIT {
         bridges.kafka().close();
     }
 
-    /** A topic with all replicas in sync, led by another node than 3. */
+    /** Returns a topic with all replicas in sync, led by a node other than 3. */
     private static MirrorTopic filled(BridgeCluster bridges, Admin admin, String name) throws Exception {
         MirrorTopic topic = MirrorTopic.create(bridges, name, 3, Map.of());
         assign(admin, topic, 1, 2, 3);
@@ -157,7 +158,7 @@ final class ReassignedReplicaIT {
         Response.Cut make() throws BridgeException;
     }
 
-    /** The controller learns of a change of replicas when everybody does, and writes it down a moment later. */
+    /** The controller learns of a replica change at the same time as all other nodes, and records it a moment later. */
     private static Response.Cut onceRecorded(Cut cut) {
         AtomicReference<Response.Cut> made = new AtomicReference<>();
         BridgeCluster.until("replicas are recorded", () -> {
