@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests copies whose topic at the source is deleted, and topics that more than one mirror includes. */
+/** Tests mirror topics whose source topic is deleted, and topics that more than one mirror includes. */
 @Tag("sources")
 class AtTheSourceIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -77,7 +77,7 @@ class AtTheSourceIT {
     }
 
     @Test
-    void aCopyIsKeptAndNobodysUntilItIsStopped() throws Exception {
+    void aMirrorTopicWithADeletedSourceIsKeptReadOnlyUntilStopped() throws Exception {
         mirrored(keeps, "kept");
         long copied = copied("kept");
         there.admin().deleteTopics(List.of("kept")).all().get();
@@ -93,7 +93,7 @@ class AtTheSourceIT {
     }
 
     @Test
-    void aCopyIsStoppedWhereTheMirrorSaysSoAndNeverFoundAgain() throws Exception {
+    void aMirrorTopicWithADeletedSourceIsStoppedIfConfiguredAndNotRediscovered() throws Exception {
         mirrored(stops, "left", "living");
         long copied = copied("left");
         there.admin().deleteTopics(List.of("left")).all().get();
@@ -115,7 +115,7 @@ class AtTheSourceIT {
     }
 
     @Test
-    void aTopicThatTwoMirrorsMeanHasOneAndWhatIsHereAlreadyIsLeftAlone() {
+    void aTopicMatchedByTwoMirrorsJoinsOneAndExistingTopicsAreUntouched() {
         mirrored(keeps, "shared-a");
         Records.create(keeps.destination(), "shared-local", 1, 1);
         Records.write(keeps.destination(), "shared-local", 1, 30);
@@ -142,9 +142,9 @@ class AtTheSourceIT {
         keeps.awaitMirrored(List.of("shared-a"));
     }
 
-    /** Asked at the same moment, again and again: each topic has one mirror, and no partition of it fails in the other. */
+    /** Both mirrors sync concurrently and repeatedly: each topic has one mirror, and none of its partitions fails in the other. */
     @Test
-    void twoMirrorsThatFindATopicAtTheSameMomentLeaveItToOne() {
+    void aTopicDiscoveredByTwoMirrorsConcurrentlyJoinsOnlyOne() {
         mirrored(keeps, "race-first");
         mirrored(stops, "race-second");
         keeps.startTopics(List.of("race-.*"));
@@ -192,7 +192,7 @@ class AtTheSourceIT {
     }
 
     @Test
-    void anExcludeThatIsAddedKeepsNewTopicsOutAndALiveOneWritableForNobody() {
+    void anAddedExcludeSkipsNewTopicsAndKeepsAMirroredTopicReadOnly() {
         mirrored(keeps, "edit-live");
         config(keeps, "--add-exclude", "edit-(live|out)");
         keeps.startTopics(List.of("edit-.*"));

@@ -37,9 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * The table of the guide: what is done by hand at the destination, and what becomes of it (hazards.md#manual-changes).
- */
+/** Tests the guide's table of manual changes on the destination and their effects (hazards.md#manual-changes). */
 @Tag("sources")
 class ByHandIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -79,7 +77,7 @@ class ByHandIT {
         fixture.awaitMirrored(List.of(topic));
     }
 
-    /** At once: nobody waits for the interval of discovery. */
+    /** Syncs immediately, without waiting for the discovery interval. */
     private static Console sync() {
         Console sync = Console.at(fixture.destination(), "sync", fixture.mirror());
         assertThat(sync.exitCode()).as(sync.out() + sync.err()).isEqualTo(ExitCode.OK);
@@ -297,7 +295,7 @@ class ByHandIT {
     }
 
     @Test
-    void aStoppedTopicIsItsClients() throws Exception {
+    void aStoppedTopicBelongsToItsClients() throws Exception {
         // Discovery runs only while the mirror has a topic that is not stopped.
         mirrored("running");
         TopicPartition partition = mirrored("ended");

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Changes that people make by hand at either side, and what becomes of them: each row of the table in the guide. */
+/** Manual changes on either cluster and their effects: each row of the table in the guide. */
 @NullMarked
 package io.kmirrord.it.byhand;
 

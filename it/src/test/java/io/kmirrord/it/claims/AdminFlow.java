@@ -190,7 +190,7 @@ final class AdminFlow {
         return changedByCluster.getOrDefault(standby.cluster().name(), Set.of()).contains(topic);
     }
 
-    /** Returns whether the topic has a change that only a comparison with the source reveals, and none need have run since. */
+    /** Returns whether the topic has a change that only a comparison with the source reveals, and possibly no comparison has run since. */
     boolean isUnseen(String topic) {
         return unseen.contains(topic);
     }

@@ -30,7 +30,7 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
     private static final int NOT_MOVED = 8;
     private static final String SHORT_TIMEOUT = "15s";
 
-    /** Each topic can block a move twice: with a finding, and with what remains after that was accepted. */
+    /** Each topic can block a move twice: with a finding, and with the obstacle that remains after the finding was accepted. */
     private static final int ATTEMPTS = 2 * AdminStep.TOPICS + 1;
 
     private static final Pattern OVERRIDE = Pattern.compile("--accept '?([A-Z_]+(?:,[A-Z_]+)*)");

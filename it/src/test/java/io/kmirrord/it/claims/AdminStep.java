@@ -66,7 +66,7 @@ record AdminStep(Kind kind, boolean onActive, int topic, int choice, List<AdminS
             script.addAll(some(random, WHILE_MIRRORED, random.nextInt(6)));
             Kind move = Scenario.any(random, List.of(Kind.FAILOVER, Kind.PROMOTE, Kind.SWITCHOVER));
             if (move == Kind.FAILOVER) {
-                // A failover answers only for what the daemons have had the time to see.
+                // A failover is responsible only for the changes that the daemons have had time to detect.
                 script.add(of(random, Kind.SETTLE, List.of()));
                 script.addAll(some(random, CHANGES, random.nextInt(2)));
             }

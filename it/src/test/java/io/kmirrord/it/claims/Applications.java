@@ -81,7 +81,7 @@ final class Applications implements AutoCloseable {
         for (int index = 0; index < count; index++) {
             created.add(new TopicPartition(topic, index));
         }
-        // A producer that asks a broker which does not know the topic yet would have it auto-created.
+        // A producer that requests metadata from a broker that does not know the topic yet would have it auto-created.
         if (!Poll.until(Patience.RECOVERY, () -> cluster.partitions().containsAll(created))) {
             throw new AssertionError(cluster.name() + " does not list " + created);
         }

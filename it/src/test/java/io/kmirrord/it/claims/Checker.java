@@ -23,7 +23,7 @@ import org.apache.kafka.common.TopicPartition;
 record Checker(Flow flow) {
     private static final int DIFFERENT = 10;
 
-    /** The findings that end without the operator once the faults are repaired. */
+    /** The findings that clear automatically once the faults are repaired. */
     private static final Set<String> TRANSIENT = Set.of(
             "SOURCE_UNREACHABLE",
             "PARTITION_FAILED",

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts and repairs the outage of one cluster. Two brokers stay intact, so Kafka keeps accepting writes. Not thread-safe. */
 final class ClusterOperator {
-    /** What a full disk has left above the floor. */
+    /** The free space above the floor on a full disk. */
     static final long HEADROOM_BYTES = 2 << 20;
 
     private final OutageScenario scenario;
@@ -70,12 +70,12 @@ final class ClusterOperator {
         return requireNonNull(affected, "the outage has not started");
     }
 
-    /** Returns the log directory that fills or fails. The other one has the metadata log, without which a broker ends. */
+    /** Returns the log directory that fills or fails. The other one has the metadata log, without which a broker exits. */
     Path disk() {
         return broker().logDirs().get(1);
     }
 
-    /** Returns once Kafka has reacted to the trouble. */
+    /** Returns once Kafka has reacted to the outage. */
     void start(Traffic traffic, boolean active) {
         cluster.await("all replicas are in sync", () -> outOfSync().isEmpty());
         assignment = cluster.assignment();
@@ -108,7 +108,7 @@ final class ClusterOperator {
         history.add("out of sync on " + cluster.name() + ": " + outOfSync());
     }
 
-    /** Ends the trouble, if it lasts; does not wait for a process to start or for its replicas. */
+    /** Ends the outage, if it is still active; does not wait for a process to start or for its replicas. */
     void repair() {
         if (!ongoing) {
             return;

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 /** Something that an application finds wrong with a topic, under west's name. */
 record Damage(String topic, Harm harm, String text) {
-    /** Each has the codes and reasons that tell an operator of it. A finding about lag or an unreachable source does not. */
+    /**
+     * Each harm has the codes and reasons that report it to an operator. A finding about lag or an unreachable source does not report it.
+     */
     enum Harm {
         /** The topic, or one of its partitions. */
         ABSENT(""),

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Restarts, and faults of east's processes and of its daemons' way to west. Applications reach both clusters directly. */
+/** Restarts, and faults of east's processes and of its daemons' network path to west. Applications reach both clusters directly. */
 record Faults(Testbed testbed) {
     void quota() {
         Quotas.limitConsumers(testbed.west().offsets().admin(), 20_000.0);

@@ -96,7 +96,7 @@ record FirstStart(Flow flow, Testbed testbed) {
         return flow.has(Option.FROM_LATEST) ? "latest" : "earliest";
     }
 
-    /** Returns the topics whose history the cluster does not retain, once it is gone. */
+    /** Returns the topics whose history the cluster does not retain, once it has expired. */
     private Set<String> awaitExpiry(Observer cluster) {
         List<TopicPartition> expiring = flow.applications().partitions().stream()
                 .filter(partition -> canExpire(partition.topic()))

@@ -13,7 +13,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /** The writes that were acknowledged to the applications of one mirror, under west's topic names. Thread-safe. */
 final class Ledger {
-    /** The place of a record. */
+    /** The partition and offset of a record. */
     record Position(TopicPartition partition, long offset) {
         @Override
         public String toString() {
@@ -21,7 +21,7 @@ final class Ledger {
         }
     }
 
-    /** The place of a committed offset. */
+    /** The group and partition of a committed offset. */
     record GroupPartition(String group, TopicPartition partition) {}
 
     /** A record. Its value is unique in the round; its key repeats only in a compacted topic. */

@@ -84,7 +84,7 @@ record Moves(Flow flow, Faults faults) {
         return result.exitCode();
     }
 
-    /** A mirror that is cut off does not learn that a missing topic has been deleted since. */
+    /** A mirror that is disconnected from its source does not learn that a missing topic has since been deleted. */
     private boolean namesMissingTopic(JsonNode report) {
         List<TopicPartition> absent = new ArrayList<>(flow.applications().partitions());
         absent.removeAll(flow.destination().partitions());
@@ -154,7 +154,7 @@ record Moves(Flow flow, Faults faults) {
         completed(exitCode);
     }
 
-    /** Kills the command at a progress line, checks the health of what it leaves, and runs it again. */
+    /** Kills the command at a progress line, checks the health of the resulting state, and runs it again. */
     void killedSwitchover(String progress) {
         if (flow.has(Option.PREFIX) || hasConflicts()) {
             switchover();

@@ -27,9 +27,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 /**
  * Reads the topics of one mirror from one cluster, as an application would. Arguments and results have west's topic names.
  *
- * @param name of the cluster for {@code mirrorctl}
- * @param admin stays the caller's
- * @param topicPrefix what this cluster's topic names have before west's
+ * @param name the cluster's name for {@code mirrorctl}
+ * @param admin remains owned by the caller
+ * @param topicPrefix the prefix that this cluster adds to west's topic names
  * @param selected the topics of the mirror
  */
 record Observer(String name, String bootstrapServers, Admin admin, String topicPrefix, Predicate<String> selected) {
@@ -87,7 +87,7 @@ record Observer(String name, String bootstrapServers, Admin admin, String topicP
         return values;
     }
 
-    /** Returns all offsets of the groups of these places. */
+    /** Returns all offsets of the groups in these group partitions. */
     Map<GroupPartition, Long> offsets(Set<GroupPartition> places) {
         Map<GroupPartition, Long> offsets = new HashMap<>();
         for (String group : places.stream().map(GroupPartition::group).collect(Collectors.toSet())) {

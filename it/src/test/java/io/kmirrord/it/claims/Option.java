@@ -24,7 +24,7 @@ enum Option {
     /** Only old records leave the local disk, so that a truncation of new ones stays possible. */
     TIERED(2, Map.of("topic.config.remote.storage.enable", "true", "topic.config.local.retention.ms", "43200000")),
     CONSISTENT(4, Map.of("consistent.failover", "true", "consistent.failover.window.ms", "20000")),
-    /** What takes up to a day by default happens within the round. */
+    /** Actions that take up to a day by default happen within the round. */
     NO_DELAYS(
             2,
             Map.of(

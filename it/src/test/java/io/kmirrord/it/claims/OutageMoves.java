@@ -71,7 +71,7 @@ final class OutageMoves {
         }
     }
 
-    /** The active cluster has compacted its tables since the drill's writes, so the standby's cleaners had the time too. */
+    /** The active cluster has compacted its tables since the drill's writes, so the standby's cleaners had enough time too. */
     private void checkCompactionIsSuspended() {
         for (TopicPartition partition : flow.standby().partitions().keySet()) {
             if (scenario.isCompacted(partition.topic())) {

@@ -67,9 +67,9 @@ record OutageScenario(long seed, List<Move> moves, Outage west, Outage east, Set
     }
 
     /**
-     * The trouble of one broker, which lasts until after the last move.
+     * The outage of one broker, which lasts until after the last move.
      *
-     * @param onLeader whether the broker leads {@link Topic#STATE} when the trouble starts
+     * @param onLeader whether the broker leads {@link Topic#STATE} when the outage starts
      * @param onset the index of the move before which it starts
      */
     record Outage(Trouble trouble, boolean onLeader, int onset) {}

@@ -21,7 +21,7 @@ final class Patience {
 
     private Patience() {}
 
-    /** As {@link Poll#until}, but leaves the processors to the clusters between two evaluations. */
+    /** As {@link Poll#until}, but leaves the CPUs to the clusters between two evaluations. */
     static boolean until(Duration timeout, BooleanSupplier condition) {
         AtomicLong dueNanos = new AtomicLong(System.nanoTime());
         return Poll.until(timeout, () -> {

@@ -29,7 +29,7 @@ final class PredictionTest {
     }
 
     @Test
-    void aFailbackObjectsToTheTopicsThatItWouldLeaveOutAndToNoOtherTopicOfItsNotes() {
+    void aFailbackObjectsOnlyToTheTopicsThatItWouldExclude() {
         String plan = "{'notes':['would leave out orders: west has 3 partitions','the reverse mirror excludes users']}";
         new Prediction("failback", new Console(0, plan.replace("'", "\""), ""), violations::add)
                 .checkTopics(List.of("orders", "users"));

@@ -20,7 +20,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Checks every in-sync replica of both clusters, and what {@code describe} and {@code verify} say about them. Not thread-safe. */
 final class ReplicaAudit {
-    /** For what is not a mirror append: the state topic, indexes and checkpoints. */
+    /** Allows for writes other than mirror appends: the state topic, indexes and checkpoints. */
     private static final long DISK_TOLERANCE_BYTES = 512 << 10;
 
     private static final int DIFFERENCES = 10;

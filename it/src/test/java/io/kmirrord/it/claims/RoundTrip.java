@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The state that a switch there and back must restore: the mirror's name and definition, and the topic configs of each cluster. Group offsets
- * move meanwhile, so {@link Checker} compares them with the ledger.
+ * The state that a switchover and switch back must restore: the mirror's name and definition, and the topic configs of each cluster. Group
+ * offsets move meanwhile, so {@link Checker} compares them with the ledger.
  *
  * @param topics that both clusters had before the first switch
  * @param before values by a description of what they are

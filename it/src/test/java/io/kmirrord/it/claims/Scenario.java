@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 /**
  * Everything that a seed chooses. Immutable.
  *
- * @param west of the cluster that is the source first
+ * @param west the defaults of the cluster that is the source first
  * @param mirrors the options of each mirror from west to east
  */
 record Scenario(long seed, Layout layout, Defaults west, Defaults east, List<Set<Option>> mirrors, List<Step> script) {

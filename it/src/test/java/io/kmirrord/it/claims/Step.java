@@ -42,7 +42,7 @@ record Step(Action action, int mirror, int choice) {
         VERIFY(2),
         /** The operator ends every fault and pause, and stops the mirror topics whose source was deleted. */
         CLEAN_UP(0),
-        /** The source goes back to a snapshot of its disks, and gets other records at offsets that were replicated. */
+        /** The source is restored from a snapshot of its disks, and gets other records at offsets that were replicated. */
         RESTORE(0),
         /** The operator does what the failure code of a diverged partition advises. */
         FOLLOW_ADVICE(0),
@@ -62,7 +62,7 @@ record Step(Action action, int mirror, int choice) {
         }
     }
 
-    /** Returns random steps, followed by a failover and failback, a promotion, a switchover, or a switchover there and back. */
+    /** Returns random steps, followed by a failover and failback, a promotion, a switchover, or a switchover and switch back. */
     static List<Step> script(SplittableRandom random) {
         List<Action> weighted = new ArrayList<>();
         for (Action action : Action.values()) {
@@ -92,7 +92,7 @@ record Step(Action action, int mirror, int choice) {
         if (restore) {
             actions.addAll(List.of(Action.RESTORE, Action.FOLLOW_ADVICE));
         }
-        // A promotion is most tempted to succeed when everything works and one thing has just changed.
+        // A promotion is most likely to succeed wrongly when everything works and one thing has just changed.
         actions.add(Action.USABLE);
         actions.add(Scenario.any(
                 random,

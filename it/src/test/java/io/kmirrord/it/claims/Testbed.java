@@ -41,7 +41,7 @@ record Testbed(Layout layout, Site west, Site east, Map<String, FaultLink> links
     private static final int LOG_LINES = 25;
     private static final AtomicInteger BARRIERS = new AtomicInteger(1_000_000);
 
-    /** The name is that of its folder, and unique in the test class. */
+    /** The name is that of its directory, and is unique in the test class. */
     static Testbed start(Clusters clusters, String name, Layout layout) {
         Path dir = clusters.dir().resolve(name);
         KafkaClusterBuilder east =

@@ -119,7 +119,7 @@ final class Traffic implements AutoCloseable {
         return List.of(newKey(), new Write(newest, ""));
     }
 
-    /** Writes to the compacted topics, and waits until every in-sync replica has compacted the first of these records away. */
+    /** Writes to the compacted topics, and waits until every in-sync replica has removed the first of these records by compaction. */
     void compact(Brokers cluster) {
         compact(cluster, written);
     }

@@ -130,7 +130,7 @@ final class Writers implements AutoCloseable {
         endTransaction(true);
     }
 
-    /** Also if its writes fail by now. */
+    /** Stops the slow producer, even if its writes are failing. */
     void stopSlowProducer() {
         if (slowProducer != null) {
             slowProducer.cancel(false);

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class LoadBalancerIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    /** Longer than the three failed checks after which HAProxy takes a daemon for down. */
+    /** Longer than the three failed checks after which HAProxy considers a daemon down. */
     private static final Duration SEVERAL_CHECKS = Duration.ofSeconds(6);
 
     @RegisterExtension

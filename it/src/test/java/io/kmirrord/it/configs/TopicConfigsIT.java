@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The table of the guide, between an older source and a destination of one broker: what becomes of a topic's configs. */
+/** Tests the guide's table of how topic configs are synced, between an older source and a destination of one broker. */
 @Tag("sync")
 class TopicConfigsIT {
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -133,13 +133,13 @@ class TopicConfigsIT {
                         "flush.messages", "7",
                         "flush.ms", "9"));
 
-        // The destination's default of retention is longer: nothing is lost by it.
+        // The destination's default retention is longer, so no records are lost.
         there.remove("rows", "retention.ms", "max.message.bytes", "compression.type", "flush.ms");
         awaitHere("rows", Map.of("segment.ms", HOUR, "flush.messages", "7", "flush.ms", "9"));
     }
 
     @Test
-    void aTopicWithASettingThatIsNotValidAnyMoreIsCreatedWithoutItAndCopied() {
+    void aTopicWithAnObsoleteConfigIsCreatedWithoutItAndReplicated() {
         assumeThat(fixture.source().version())
                 .as("Kafka 4 accepts no segments this small, as a source neither")
                 .isLessThan(KafkaVersion.parse("4.0.0"));
@@ -153,7 +153,7 @@ class TopicConfigsIT {
     @Test
     @DisplayName(
             "Source data loss: what lets the copy keep less waits, is reported, and is not applied once it is taken back")
-    void aShorterRetentionWaits() {
+    void aRetentionReductionIsDelayed() {
         mirrored("shrinks", Map.of("retention.ms", DAY));
         mirrored("mistaken", Map.of("cleanup.policy", "compact"));
         mirrored("events", Map.of());
@@ -167,7 +167,7 @@ class TopicConfigsIT {
         awaitHere("events", Map.of("segment.ms", HOUR, "max.message.bytes", "70000"));
         there.remove("events", "cleanup.policy");
         assertThat(Poll.until(SOON, () -> memory("events").shrinks().isEmpty())).isTrue();
-        // The rest of it did not wait.
+        // The other config changes were not delayed.
         awaitHere("mistaken", Map.of("cleanup.policy", "compact", "segment.ms", HOUR, "max.message.bytes", "70000"));
         assertThat(memory("mistaken").shrinks()).containsKey("cleanup.policy");
         assertThat(own("shrinks")).containsEntry("retention.ms", DAY);
@@ -183,13 +183,13 @@ class TopicConfigsIT {
     }
 
     @Test
-    void whatCannotBeTakenOverIsToldAndTheRestGoesOnWithoutWritesInTheSteadyState() {
+    void unsyncableConfigsAreReportedAndTheRestSyncsWithoutSteadyStateWrites() {
         mirrored("odd", Map.of("unclean.leader.election.enable", "true"));
         mirrored("pacer", Map.of());
         there.set("odd", Map.of("compression.type", "lz4"));
         boolean old = fixture.source().version().compareTo(KafkaVersion.parse("4.0.0")) < 0;
         if (old) {
-            // Kafka 4 accepts no segments this small, as a source neither.
+            // Kafka 4 does not accept segments this small, even as a source.
             there.set("odd", Map.of("segment.bytes", "20000"));
         }
         awaitHere("odd", Map.of("segment.ms", HOUR, "compression.type", "lz4"));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Topics at the destination are configured as they are at the source. */
+/** Topics on the destination have the same configs as on the source. */
 @NullMarked
 package io.kmirrord.it.configs;
 

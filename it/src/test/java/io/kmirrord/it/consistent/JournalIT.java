@@ -51,7 +51,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The journal and the refusals of a consistent failover, mostly with a source of two brokers that stays alive. Both clusters restrict the
+ * The journal and the rejections of a consistent failover, mostly with a source of two brokers that stays alive. Both clusters restrict the
  * topics of the guide to the permissions that it lists.
  */
 @Tag("consistent")
@@ -143,7 +143,7 @@ final class JournalIT {
             succeeds("config", name, "--set", "consistent.failover.window.ms=" + ms);
         }
 
-        /** Waits until the plan, the findings and the metric all show a refusal. */
+        /** Waits until the plan, the findings and the metric all show a rejection. */
         void awaitRefusal(String reason) {
             Await.until("the plan reports that " + reason, () -> plan().err().contains(reason));
             assertThat(plan().exitCode()).isEqualTo(Mode.REFUSED);
@@ -209,7 +209,7 @@ final class JournalIT {
     }
 
     @Test
-    void aRefusalChangesNothingAndLeavesTheOtherChoices() {
+    void aRejectionChangesNothingAndLeavesTheOtherChoices() {
         try (Application app = new Application("late", "")) {
             app.awaitRecoveryPoint();
             try (KafkaConsumer<byte[], byte[]> early =
@@ -262,7 +262,7 @@ final class JournalIT {
 
     /** Has a source of its own, which it kills. */
     @Test
-    void anUnknownRecordVersionIsRefusedUntilItLeavesTheWindow() {
+    void anUnknownRecordVersionIsRejectedUntilItLeavesTheWindow() {
         KafkaCluster newer = CLUSTERS.start("newer", Sites.oneBroker());
         try (Application app = new Application("unknown", "", newer)) {
             app.awaitRecoveryPoint();
@@ -351,7 +351,7 @@ final class JournalIT {
         return key.array();
     }
 
-    /** Writes a record as a later Kafka version might, and returns what a refusal says about it. */
+    /** Writes a record as a later Kafka version might, and returns the text with which a rejection describes it. */
     private static String writeVersion99(KafkaCluster cluster, String topic, byte[] key) {
         Map<String, Object> settings = new HashMap<>(cluster.client());
         // Brokers accept writes to internal topics only from this client id.

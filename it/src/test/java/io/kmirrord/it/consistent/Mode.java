@@ -78,14 +78,14 @@ enum Mode {
     }
 
     /**
-     * The result of a command that succeeded or was refused.
+     * The result of a command that succeeded or was rejected.
      *
      * @param confirmed whether it needed {@code --confirm-loss}
      */
     record Response(Console console, Duration elapsed, OptionalLong extraLossMs, boolean confirmed) {
         private static final Pattern ADVICE = Pattern.compile("run `mirrorctl (failover \\S+ --consistent [^`]+)`");
 
-        /** Returns the arguments of the consistent failover that a refusal recommends. */
+        /** Returns the arguments of the consistent failover that a rejection recommends. */
         Optional<List<String>> advice() {
             return ADVICE.matcher(message())
                     .results()

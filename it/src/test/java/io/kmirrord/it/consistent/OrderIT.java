@@ -50,7 +50,7 @@ final class OrderIT {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({"offsets ahead of their data, 1", "data ahead of its schema, 0"})
-    void laterStagesReturnToWhatALaggingStageHas(String description, int lagging) {
+    void laterStagesAreRewoundToMatchALaggingStage(String description, int lagging) {
         try (SourceLinks links = SourceLinks.open(both.source(), Duration.ZERO)) {
             MirrorFixture mirror = start(links);
             declareTheSuggestedOrder();

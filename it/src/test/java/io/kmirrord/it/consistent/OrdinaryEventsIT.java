@@ -264,7 +264,7 @@ final class OrdinaryEventsIT {
     }
 
     @Test
-    void theLinkToOneBrokerIsCutSeveralWindowsBeforeTheRest() {
+    void theLinkToOneBrokerFailsSeveralWindowsBeforeTheRest() {
         runWithOneLinkCut();
         links.cutAll();
         long offered = json(plan()).at("/recoverySets/confirmLoss").asLong();
@@ -291,7 +291,7 @@ final class OrdinaryEventsIT {
     }
 
     @Test
-    void aTopicWithoutTransactionsExpiresBeforeTheOperatorComes() {
+    void aTopicWithoutTransactionsExpiresBeforeTheFailover() {
         TopicPartition expiring = preludes.startShortLived();
         start(app);
         links.cutAll();

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 /**
  * The result of one round.
  *
- * @param verdicts of both applications; empty after a refusal
+ * @param verdicts of both applications; empty after a rejection
  * @param daemonKilled whether a daemon was killed before the failover command returned
  */
 record Outcome(Scenario scenario, Mode.Response failover, boolean daemonKilled, List<Verdict> verdicts, Loss loss) {

@@ -36,7 +36,7 @@ final class RefusalRateIT {
 
     @ParameterizedTest(name = "{0} ms round trip")
     @ValueSource(ints = {0, 100})
-    void fewPlansAreRefused(int roundTripMs) {
+    void fewPlansAreRejected(int roundTripMs) {
         Mode mode = Mode.selected();
         try (Testbed testbed = new Testbed(CLUSTERS)) {
             MirrorFixture fixture = testbed.newMirror(Scenario.simple(roundTripMs, Scenario.Lag.NONE), mode);

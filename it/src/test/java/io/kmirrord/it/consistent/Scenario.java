@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param replicas brokers of the destination, each with a replica of every partition
  * @param cleaner whether the changelog is compacted on both clusters before the source is killed
  * @param daemonKill whether a daemon is killed and restarted during the failover command
- * @param events what else precedes the command
+ * @param events the other events that precede the command
  */
 record Scenario(
         long seed,

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** The refusals and the extra loss of many commands. Not thread-safe. */
+/** The rejections and the extra loss of many commands. Not thread-safe. */
 final class Tally {
     private final List<Mode.Response> responses = new ArrayList<>();
 

@@ -26,13 +26,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** All partitions of a large mirror start and stop at once, on a machine that has more to do than it can: nobody is dead. */
+/** All partitions of a large mirror start and stop simultaneously on an overloaded machine, and no daemon is considered dead. */
 @Tag("scale")
 class HeartbeatsUnderLoadIT {
     private static final Duration SOON = Duration.ofMinutes(10);
     private static final int TOPICS = 300;
     private static final int PARTITIONS = 4;
-    /** Lines of a daemon that takes another one, or itself, for dead. */
+    /** Matches the log lines of a daemon that considers another daemon, or itself, dead. */
     private static final Pattern DEAD =
             Pattern.compile("moving leadership of .* to node|has sent no heartbeat|has no working daemon");
 
@@ -42,7 +42,7 @@ class HeartbeatsUnderLoadIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    void noDaemonThatRunsIsTakenForDeadAndNoLeadershipMoves() throws Exception {
+    void noRunningDaemonIsConsideredDeadAndNoLeadershipMoves() throws Exception {
         KafkaCluster source = CLUSTERS.start("source", KafkaCluster.builder().brokers(1));
         List<String> topics =
                 IntStream.range(0, TOPICS).mapToObj("load-%03d"::formatted).toList();

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Topics that come, grow and are configured at the source while the daemons are killed. */
+/** Topics are created, expanded and reconfigured on the source while the daemons are being killed. */
 @Tag("scale")
 class ManyTopicsIT {
     private static final Duration SOON = Duration.ofMinutes(4);
@@ -60,7 +60,7 @@ class ManyTopicsIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    void allAreThereAfterTwoLooksAndEachWasCreatedOnce() throws Exception {
+    void allTopicsExistAfterTwoSyncsAndEachWasCreatedOnce() throws Exception {
         KafkaCluster source = CLUSTERS.start("source", Sites.oneBroker());
         Records.create(source, "many", 1, 1);
         MirrorFixture fixture = MirrorFixture.start(
@@ -101,7 +101,7 @@ class ManyTopicsIT {
                 daemon.start();
             }
             look(fixture);
-            // A topic follows configs once something of it is copied, which needs no look.
+            // A topic's configs are synced once one of its partitions is mirroring, which needs no discovery run.
             for (String topic : all) {
                 assertThat(Poll.until(SOON, () -> isCopied(fixture, topic)))
                         .as(() -> topic + ": " + fixture.mirrors().describe(fixture.mirror(), topic) + "\n"
@@ -114,7 +114,9 @@ class ManyTopicsIT {
         }
     }
 
-    /** So that the next kill meets daemons that create topics, rather than such as have just begun to live. */
+    /**
+     * Waits until topic creation has started, so that the next kill hits daemons that are creating topics, not ones that have just started.
+     */
     private static void awaitBegun(MirrorFixture fixture, Admin here, List<String> names) {
         assertThat(Poll.until(
                         SOON, () -> described(here, names).values().stream().anyMatch(text -> text.contains(" with "))))
@@ -122,9 +124,9 @@ class ManyTopicsIT {
                 .isTrue();
     }
 
-    /** A broker that is busy with new partitions tells of changes some seconds after they were agreed to. */
+    /** A broker that is busy with new partitions reports changes some seconds after they were accepted. */
     private static void awaitChanged(Admin there, List<String> all) {
-        // Configs of a topic that a broker does not know yet are an error: they are requested last.
+        // Requesting the configs of a topic that a broker does not know yet fails, so they are requested last.
         assertThat(Poll.until(
                         SOON,
                         () -> described(there, all).values().stream().allMatch(text -> text.endsWith(" with 2"))
@@ -145,8 +147,8 @@ class ManyTopicsIT {
     }
 
     /**
-     * From its next start on; it has one look then, and those that are requested. What is not there after them would not be
-     * there an hour later.
+     * Disables periodic discovery from the daemon's next start. Discovery then runs once at startup, and on request. A topic that is
+     * missing after these runs would stay missing for an hour.
      */
     private static void looksNoMoreUnlessAsked(DaemonProcess daemon) throws IOException {
         Path settings = daemon.logFile().resolveSibling(daemon.name() + ".properties");
@@ -156,7 +158,9 @@ class ManyTopicsIT {
         Files.writeString(settings, after);
     }
 
-    /** Waited for is only what the looks have begun: controllers create topics, brokers tell of them, daemons copy. */
+    /**
+     * Waits only for work that the syncs have already started: controllers create topics, brokers report them, and daemons replicate them.
+     */
     private static void requireAll(MirrorFixture fixture, Admin there, Admin here, List<String> all) {
         Map<String, Map<String, String>> configs = configs(there, all);
         assertThat(Poll.until(SOON, () -> configs(here, all).equals(configs)))
@@ -215,7 +219,7 @@ class ManyTopicsIT {
         admin.incrementalAlterConfigs(changes).all().get();
     }
 
-    /** As an interval, but not a matter of time: again where a daemon that was just started does not answer yet. */
+    /** Requests the sync that an interval would otherwise trigger. Retries if a daemon that has just started does not respond yet. */
     private static void look(MirrorFixture fixture) {
         assertThat(Poll.until(
                         SOON,
@@ -281,7 +285,7 @@ class ManyTopicsIT {
         return String.join("\n", lines);
     }
 
-    /** One desired state, never revised; and one creation in the log of each controller. */
+    /** Requires one desired state that was never revised, and one topic creation in the log of each controller. */
     private static void requireCreatedOnce(MirrorFixture fixture) throws IOException {
         Map<String, StateView.DesiredTopic> desiredStates = fixture.mirrors()
                 .topic()

@@ -29,9 +29,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Runs the commands of a mirror's life on many partitions, and prints what each took: seconds, processor time of the broker and of the
- * daemon, records in the state topic, and how long writes to another topic of the same broker waited. {@code -Dsize.partitions=} sets
- * their number, {@code -Dsize.topics=} spreads them over topics. 10,000 need {@code sysctl vm.max_map_count=200000}.
+ * Runs the commands of a mirror's lifecycle on many partitions, and prints the cost of each: seconds, CPU time of the broker and of the
+ * daemon, records in the state topic, and how long writes to another topic of the same broker waited. {@code -Dsize.partitions=} sets their
+ * number, {@code -Dsize.topics=} spreads them over topics. 10,000 need {@code sysctl vm.max_map_count=200000}.
  */
 @Tag("scale")
 class SizeIT {
@@ -47,7 +47,7 @@ class SizeIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    void commandsOnManyPartitionsEnd() {
+    void commandsOnManyPartitionsComplete() {
         KafkaCluster source = CLUSTERS.start("source", LongLived.broker(3_072));
         List<String> topics =
                 IntStream.range(0, TOPICS).mapToObj("size-%04d"::formatted).toList();

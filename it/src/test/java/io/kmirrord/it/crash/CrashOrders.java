@@ -11,12 +11,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * Points at which daemons are to die: a folder with one file per topic, which holds a point such as {@code after STOPPING/MARKING
- * PutMark}. The order is used up before the daemon dies, so that its successor lives. Tests write orders, daemons carry them out, as hard
- * as SIGKILL does. Thread-safe.
+ * The points at which daemons must crash: a directory with one file per topic, which contains a point such as
+ * {@code after STOPPING/MARKING PutMark}. An order is consumed before the daemon crashes, so that the restarted daemon survives. Tests
+ * write orders, and daemons execute them as abruptly as SIGKILL. Thread-safe.
  */
 final class CrashOrders implements EffectObserver {
-    /** Name of the folder, beside the settings of the daemons. */
+    /** The name of the directory, which is next to the daemons' settings. */
     static final String FOLDER = "crash-points";
 
     private static final int KILLED = 137;
@@ -44,12 +44,12 @@ final class CrashOrders implements EffectObserver {
         }
     }
 
-    /** Whether the daemon of a topic died as ordered. */
+    /** Returns whether the daemon of a topic crashed as ordered. */
     boolean isUsed(String topic) {
         return Files.exists(used.resolve(topic));
     }
 
-    /** Takes an order back. Returns whether there was one still. */
+    /** Withdraws an order. Returns whether it was still pending. */
     boolean withdraw(String topic) {
         try {
             return Files.deleteIfExists(orders.resolve(topic));

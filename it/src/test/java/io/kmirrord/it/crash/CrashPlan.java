@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Assigns crashes to the lives of topics. A value. */
+/** Assigns crash points to topic lifecycles. Immutable. */
 final class CrashPlan {
-    /** Written by a test of the state machine, from the machine itself. */
+    /** A test of the state machine generates this file from the state machine itself. */
     private static final Path EFFECTS =
             Path.of("../statemachine/src/test/resources/io/kmirrord/statemachine/effects.md");
 
@@ -26,7 +26,7 @@ final class CrashPlan {
         return "after " + effect;
     }
 
-    /** The first of some effects before it begins, and each of them when it ended. */
+    /** Returns the point before the first of these effects, and the point after each of them. */
     static List<String> around(String stateAndJob, String... effects) {
         List<String> points = new ArrayList<>();
         points.add(before(stateAndJob + " " + effects[0]));
@@ -35,8 +35,8 @@ final class CrashPlan {
     }
 
     /**
-     * Every place between two effects that the machine knows, before the first and after the last of a step included. Before
-     * one that is not the first of its step is after the one before it.
+     * Returns every point between two effects of the state machine, including those before the first and after the last effect of a step.
+     * Within a step, the point before an effect is the point after the previous one.
      */
     static Set<String> known() throws IOException {
         Set<String> points = new LinkedHashSet<>();
@@ -53,7 +53,7 @@ final class CrashPlan {
         return points;
     }
 
-    /** The table in the guide, with the states and jobs in which each life has crashes. */
+    /** Returns the guide's table of the states and jobs in which each lifecycle has crashes. */
     static String render() {
         StringBuilder text = new StringBuilder("| life of the topic | crashes | in |\n|---|---:|---|\n");
         for (Life life : Life.values()) {

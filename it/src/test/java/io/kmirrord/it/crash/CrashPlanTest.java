@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** The plan of crashes has every place that the state machine knows, and the guide shows it. */
+/** The crash plan covers every point of the state machine, and the guide shows the plan. */
 final class CrashPlanTest {
     private static final Path DOCUMENT = Path.of("../docs/development/crash-points.md");
     private static final String BEGIN = "<!-- crash points: generated -->\n";
 
     @Test
-    void everyPlaceBetweenTwoEffectsIsCrashedAt() throws IOException {
+    void everyPointBetweenTwoEffectsHasACrash() throws IOException {
         Set<String> planned = new TreeSet<>();
         for (Life life : Life.values()) {
             planned.addAll(life.points());

@@ -33,15 +33,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The daemon beside the leader dies between every two effects of every state, once per topic: the end is the same as without
- * the crash. A life of {@link Life} for each test; its topics go through it together, so that daemons die beside each other too.
+ * The leader's daemon crashes between every two effects of every state, once per topic, and the result is the same as without the crash.
+ * Each test runs one lifecycle of {@link Life}. Its topics run through it together, so that daemons also crash concurrently.
  */
 @Tag("crash")
 class CrashPointsIT {
     private static final int COPIED = 100;
     private static final int LOCAL = 30;
     private static final int ROUNDS = 4;
-    /** Distances of the leader epochs that stay above or near after a move of the leadership at the destination or two. */
+    /**
+     * Leader epoch distances at which the source's epoch stays above or near the destination's after one or two leader changes on the
+     * destination.
+     */
     private static final int ABOVE = -5;
 
     private static final int NEAR = 1;
@@ -62,14 +65,14 @@ class CrashPointsIT {
         destination = fixture.destination();
     }
 
-    /** Steps that topics go through: named after the first argument, one for each point. */
+    /** The steps that topics run through. There is one topic for each point, named after the first argument. */
     private interface Story {
         void tell(String name, List<String> points) throws Exception;
     }
 
     /**
-     * Goes through a life until each of its points was crashed at. A point that is passed once in a life is missed where the
-     * daemon died for another topic just then: that topic's life is gone through again.
+     * Runs a lifecycle until a crash has occurred at each of its points. A point that is passed only once is missed if the daemon crashed
+     * for another topic at that moment; the lifecycle is then repeated for that point.
      */
     private static void live(String name, List<String> points, Story story) throws Exception {
         List<String> left = points;
@@ -84,7 +87,7 @@ class CrashPointsIT {
         live(life.name().toLowerCase(Locale.ROOT).replace('_', '-'), life.points(), story);
     }
 
-    /** Names a topic for each point and makes it at the source, with a replica on each of its brokers. */
+    /** Creates a topic for each point on the source, with a replica on each source broker. */
     private static Map<String, String> topics(String name, List<String> points) throws Exception {
         return assigned(name, points, List.of(1, 2), Map.of());
     }
@@ -103,7 +106,7 @@ class CrashPointsIT {
         return topics;
     }
 
-    /** As {@link #topics}, with something in them that is copied already. */
+    /** As {@link #topics}, with records that are already replicated. */
     private static Map<String, String> mirrored(String name, List<String> points) throws Exception {
         Map<String, String> topics = topics(name, points);
         write(source, topics.keySet(), COPIED);
@@ -126,7 +129,7 @@ class CrashPointsIT {
 
     @Test
     @Tag("invariant")
-    void aHandfulOfCuts() throws Exception {
+    void aHandfulOfTruncations() throws Exception {
         List<String> points = List.of(
                 CrashPlan.after("PREPARING/Salvaging Salvage"),
                 CrashPlan.after("PREPARING/Cutting PersistState"),
@@ -152,7 +155,7 @@ class CrashPointsIT {
             one.abort();
             two.abort();
         }
-        // What was written to it in the meantime gives way: the copy goes on where it was stopped.
+        // The records that were written in the meantime are truncated, and replication continues where it stopped.
         fixture.startTopics(topics.keySet(), false);
         site.requireMirroring(topics.keySet());
     }
@@ -320,8 +323,8 @@ class CrashPointsIT {
     }
 
     @Test
-    void startedWhileTheSourceElects() throws Exception {
-        // One after the other: their daemons are kept dead for a while.
+    void startedDuringSourceLeaderElections() throws Exception {
+        // Runs sequentially, because the daemons are kept down for a while.
         for (String only : Life.LOW_EPOCH.points()) {
             live("low-epoch-" + only.substring(0, only.indexOf(' ')), List.of(only), (name, points) -> {
                 Map<String, String> topics = topics(name, points);
@@ -333,7 +336,7 @@ class CrashPointsIT {
         }
     }
 
-    /** Its daemon dies as it begins, and stays dead until the source's leader epoch has passed that of the new topic. */
+    /** The daemon crashes as the topic starts, and stays down until the source's leader epoch has passed that of the new topic. */
     private static void startWithALowEpoch(String topic, String point) {
         site.hold(true);
         Map<String, String> first = Map.of(topic, CrashPlan.before("PREPARING/CheckingSource PersistState"));
@@ -349,7 +352,7 @@ class CrashPointsIT {
         started.join();
     }
 
-    /** Elects leaders at the source until its leader epoch is so close to the destination's. */
+    /** Elects leaders on the source until its leader epoch is at most this far below the destination's. */
     private static void electUntil(String topic, int distance) {
         int epoch = fixture.destinationOffsets().leaderEpoch(partition(topic));
         Leaders elections = new Leaders(fixture.sourceOffsets().admin());
@@ -359,7 +362,7 @@ class CrashPointsIT {
     }
 
     @Test
-    void theSourceElectsDuringAPause() throws Exception {
+    void theSourceElectsLeadersDuringAPause() throws Exception {
         live(
                 Life.SOURCE_EPOCHS,
                 (name, points) ->
@@ -367,7 +370,7 @@ class CrashPointsIT {
     }
 
     @Test
-    void theSourceComesNear() throws Exception {
+    void theSourceEpochApproachesTheDestinationEpoch() throws Exception {
         live(
                 Life.HEADROOM,
                 (name, points) ->
@@ -375,7 +378,7 @@ class CrashPointsIT {
     }
 
     @Test
-    void theSourceForgets() throws Exception {
+    void theSourceDeletesUnreplicatedRecords() throws Exception {
         live(
                 Life.GAP,
                 (name, points) -> resumeAfter(name, points, topics -> {
@@ -385,7 +388,7 @@ class CrashPointsIT {
                 }));
     }
 
-    /** Change during a pause. */
+    /** A change during a pause. */
     private interface Meanwhile {
         void happen(Collection<String> topics) throws Exception;
     }
@@ -429,7 +432,7 @@ class CrashPointsIT {
     }
 
     @Test
-    void failedAndTriedAgain() throws Exception {
+    void failedAndRetried() throws Exception {
         live(Life.FAILED, (name, points) -> {
             Map<String, String> topics = assigned(name, points, List.of(2), Map.of());
             write(source, topics.keySet(), COPIED);

@@ -31,12 +31,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.TopicPartition;
 
-/** A pair of clusters whose daemons die on order and are started again, as systemd does. Not thread-safe. */
+/** A pair of clusters whose daemons crash when ordered to, and are restarted as systemd would restart them. Not thread-safe. */
 final class CrashSite implements AutoCloseable {
     private static final Duration SOON = Duration.ofMinutes(4);
-    /** For as many crashes of one daemon as a life has topics beside it. */
+    /** Long enough for one daemon to crash once for each topic of a lifecycle that its broker leads. */
     private static final Duration CRASHES = Duration.ofMinutes(10);
-    /** A topic that is in its final state for this time was not crashed at its point. */
+    /** A topic that has been in its final state for this long has missed its crash point. */
     private static final Duration QUIET = Duration.ofMinutes(1);
 
     private static final String MIRROR = MirrorFixture.MIRROR;
@@ -92,7 +92,7 @@ final class CrashSite implements AutoCloseable {
         return saved;
     }
 
-    /** Whether daemons that died stay dead. */
+    /** Sets whether crashed daemons stay down. */
     void hold(boolean hold) {
         held = hold;
     }
@@ -106,7 +106,7 @@ final class CrashSite implements AutoCloseable {
         topics.forEach(topic -> Records.write(cluster, topic, 1, count));
     }
 
-    /** Starts topics and waits until they are copied. */
+    /** Starts topics and waits until they are replicated. */
     void mirror(Collection<String> topics) {
         fixture.startTopics(topics);
         await(topics, StateName.MIRRORING);
@@ -135,7 +135,7 @@ final class CrashSite implements AutoCloseable {
         return Objects.requireNonNull(fixture.mirrors().states(MIRROR, topic).get(0), topic);
     }
 
-    /** Orders the crash of each topic, and remembers leader epochs where the topics are there already. */
+    /** Orders the crash for each topic, and remembers the leader epochs of the topics that already exist. */
     void order(Map<String, String> points) {
         points.forEach((topic, point) -> {
             if (!fixture.destinationOffsets().of(List.of(topic)).isEmpty()) {
@@ -148,7 +148,7 @@ final class CrashSite implements AutoCloseable {
     /**
      * Waits until every ordered crash has happened, or its topic has reached its state without it; see {@link #missed()}.
      *
-     * @param end where topics arrive, after the last point
+     * @param end the state that the topics reach after the last point
      */
     void awaitCrashes(Map<String, String> points, StateName end) {
         missed.clear();
@@ -180,12 +180,15 @@ final class CrashSite implements AutoCloseable {
         return state != null && state.state() == end;
     }
 
-    /** Points that the topics of the last wait did not pass, as their daemon died for another topic just then. */
+    /** Returns the points that the topics of the last wait missed, because their daemon crashed for another topic at that moment. */
     List<String> missed() {
         return List.copyOf(missed);
     }
 
-    /** Requires the end of a life that goes on: copied on, equal on every replica, epochs above the source's and never fallen. */
+    /**
+     * Requires that the topics are still mirroring: replication continues, all replicas are equal, and the leader epochs are above the
+     * source's and never decreased.
+     */
     void requireMirroring(Collection<String> topics) {
         await(topics, StateName.MIRRORING);
         write(fixture.source(), topics, 10);
@@ -199,10 +202,10 @@ final class CrashSite implements AutoCloseable {
     }
 
     /**
-     * Requires the end of a stopped life.
+     * Requires the final state of stopped topics.
      *
-     * @param copied end of what was copied
-     * @param aborted transactions that were open there
+     * @param copied the end offset of the replicated records
+     * @param aborted the number of transactions that were open at that offset
      */
     void requireStopped(Collection<String> topics, long copied, int aborted) {
         await(topics, StateName.STOPPED);

@@ -5,8 +5,8 @@ import io.kmirrord.daemon.Main;
 import java.nio.file.Path;
 
 /**
- * {@code io.kmirrord.it.crash.CrashingDaemon FILE}: a daemon as operators run it, which halts its JVM where the folder
- * {@code crash-points} beside its settings says so.
+ * {@code io.kmirrord.it.crash.CrashingDaemon FILE}: a regular daemon that halts its JVM at the points listed in the directory
+ * {@code crash-points} next to its settings.
  */
 public final class CrashingDaemon {
 

@@ -26,14 +26,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A stop that is requested while a partition is held in the middle of something: its daemon died there and is not back, and the
- * source dies too. The daemon that comes back stops the partition, with what it has.
+ * A stop is requested while a partition is stuck in an intermediate state: its daemon crashed in that state and is still down, and the
+ * source dies too. The restarted daemon stops the partition with the records that it has.
  */
 @Tag("crash")
 class HeldStopsIT {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final int COPIED = 100;
-    /** Distance of leader epochs at which the source's is well above. */
+    /** A leader epoch distance at which the source's epoch is well above the destination's. */
     private static final int ABOVE = -5;
 
     @RegisterExtension
@@ -79,7 +79,7 @@ class HeldStopsIT {
         Records.write(fixture.source(), topic, 1, 20);
         site.hold(true);
         site.order(Map.of(topic, point));
-        // The daemon that dies may be the one that would answer.
+        // The daemon that crashes may be the one that would respond.
         fixture.mirrors().askForStart(fixture.mirror(), List.of(topic), false);
         stopWhileHeld(topic, point, StateName.PREPARING);
     }

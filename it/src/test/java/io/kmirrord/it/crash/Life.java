@@ -7,7 +7,7 @@ import static io.kmirrord.it.crash.CrashPlan.around;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Lives of topics with one partition whose daemon dies, each at another point. */
+/** The lifecycles of single-partition topics whose daemon crashes, at a different point for each topic. */
 enum Life {
     FIRST_START(
             "started for the first time, the source begins above 0",
@@ -113,7 +113,7 @@ enum Life {
         return text;
     }
 
-    /** Where daemons die, one topic for each. */
+    /** Returns the crash points. Each gets its own topic. */
     List<String> points() {
         return List.of(points.split(SEPARATOR, -1));
     }

@@ -1,4 +1,4 @@
-/** A daemon that dies between any two effects leaves what its successor ends as if nothing had happened. */
+/** After a daemon crashes between any two effects, the restarted daemon completes the work as if nothing had happened. */
 @NullMarked
 package io.kmirrord.it.crash;
 

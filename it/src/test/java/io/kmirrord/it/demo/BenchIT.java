@@ -13,14 +13,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A small run of the benchmark, which says nothing of speeds. */
+/** A small run of the benchmark, which does not check its performance figures. */
 @Tag("bench")
 final class BenchIT {
     @TempDir
     Path dir;
 
     @Test
-    void everyCopierIsMeasured() throws Exception {
+    void everyReplicatorIsMeasured() throws Exception {
         var file = dir.resolve("bench.json");
         var bench = Console.run(
                 "bench", "--quick", "--only=4 partitions, 0 ms", "--rounds=1", "--megabytes=20", "--json=" + file);

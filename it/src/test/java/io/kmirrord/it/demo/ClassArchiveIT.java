@@ -42,7 +42,7 @@ class ClassArchiveIT {
         return InstalledMirrorctl.copyTo(home, site.cluster().bootstrapServers());
     }
 
-    /** Runs the commands of a mirror's life with a JVM option that names a file, and returns the lines of these files. */
+    /** Runs the commands of a mirror's lifecycle with a JVM option that names a file, and returns the lines of these files. */
     private static List<String> life(InstalledMirrorctl mirrorctl, String mirror, String option) throws IOException {
         Records.create(source, mirror, 1, 1);
         Records.write(source, mirror, 1, 10);

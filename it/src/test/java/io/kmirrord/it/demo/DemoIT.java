@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The whole workload from one broker to three, as a stranger runs it first. */
+/** Runs the whole workload from one broker to three, as a new user first runs it. */
 @Tag("tools")
 final class DemoIT {
     private static final String FINDING = "(?m)[A-Z_]{3,}]$";
@@ -24,9 +24,9 @@ final class DemoIT {
         requireEqual();
     }
 
-    /** TLS and logins in both clusters, and an authorizer that gives each user the rights of the security guide. */
+    /** Both clusters use TLS and authentication, and an authorizer that gives each user the permissions of the security guide. */
     @Test
-    void securedClustersDoSoToo() throws Exception {
+    void theDemoAlsoWorksOnSecuredClusters() throws Exception {
         requireEqual("--secured");
     }
 
@@ -39,7 +39,7 @@ final class DemoIT {
         requireOnlyScriptedWarnings(demo.err());
         var json = demo.json();
         assertThat(json.path("equal").asBoolean()).isTrue();
-        // Of a trimmed topic some partitions are empty.
+        // Some partitions of a trimmed topic are empty.
         var bytes = new HashMap<String, Long>();
         for (var row : json.path("partitions")) {
             assertThat(row.path("replicas").asInt()).as(row.toString()).isEqualTo(3);
@@ -75,7 +75,7 @@ final class DemoIT {
                 .doesNotContainPattern(FINDING);
     }
 
-    /** Every living process that this JVM has started, directly or not. */
+    /** Returns every running process that this JVM has started, directly or indirectly. */
     private static Set<Long> children() {
         return ProcessHandle.current()
                 .descendants()

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** A stranger's first two commands: the demo proves equality and leaves nothing running; the sandbox stays until it is stopped. */
+/** A new user's first two commands: the demo proves equality and leaves nothing running; the sandbox runs until it is stopped. */
 @NullMarked
 package io.kmirrord.it.demo;
 

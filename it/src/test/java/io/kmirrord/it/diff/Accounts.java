@@ -28,7 +28,7 @@ final class Accounts implements AutoCloseable {
         admin = cluster.admin();
     }
 
-    /** Sets what a user may produce; null removes it. */
+    /** Sets a user's produce quota; null removes it. */
     void producerRate(String user, @Nullable Double bytes) {
         answer(admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
                         new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, user)),

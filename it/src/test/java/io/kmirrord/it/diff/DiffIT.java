@@ -32,7 +32,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** {@code mirrorctl diff} finds what differs between two clusters, and says what it may not or cannot read. */
+/**
+ * {@code mirrorctl diff} finds the differences between two clusters, and reports the resources that it is not permitted or not able to
+ * read.
+ */
 @Tag("sync")
 class DiffIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -102,7 +105,7 @@ class DiffIT {
     }
 
     @Test
-    void everySubjectIsComparedAndWhatIsPutRightIsNoDifferenceAnyMore() throws IOException {
+    void everySubjectIsComparedAndACorrectedDifferenceDisappears() throws IOException {
         mirrored("orders");
         mirrored("gone");
         there.commit("g", ORDERS, 40);
@@ -167,7 +170,7 @@ class DiffIT {
     }
 
     @Test
-    void anOldSourceIsComparedAsFarAsItKnowsAndOneThatIsDownIsUnreachable() throws IOException {
+    void anOldSourceIsComparedWhereSupportedAndAStoppedOneIsUnreachable() throws IOException {
         KafkaCluster old = CLUSTERS.start(
                 "old", KafkaCluster.builder().version(Versions.OLD_SOURCES.get(Versions.OLD_SOURCES.size() - 1)));
         MirrorFixture mirror = MirrorFixture.between(CLUSTERS, "from-old", old, fixture.site(), SETTINGS);

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The table of the guide is written by this test. */
+/** This test generates the guide's table. */
 final class FailureTableTest {
     @Test
     void theGuideListsEveryCode() throws IOException {

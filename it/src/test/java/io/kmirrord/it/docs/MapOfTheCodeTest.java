@@ -26,7 +26,7 @@ final class MapOfTheCodeTest {
     private static final Pattern CITED = Pattern.compile("(?<=hazards\\.md#)[a-z-]+");
     private static final Pattern CLASS =
             Pattern.compile("`([A-Z][a-z]\\w*[a-z]\\w*)(?:\\.\\w+)?`|\\b([A-Z]\\w+(?:Test|IT))\\b");
-    /** States, effects and events stand in backticks as classes do. */
+    /** States, effects and events are written in backticks, like classes. */
     private static final Set<String> NESTED = Set.of("Append");
 
     private static List<Path> sources() {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AclBinding;
 import org.junit.jupiter.api.Test;
 
-/** The security guide has the rights that the demo and the tests of rights use, in its commands and in its table. */
+/** The commands and the table of the security guide list the permissions that the demo and the permission tests use. */
 final class SecurityGuideTest {
     private static final Path GUIDE =
             Path.of("../docs/deploy/security.md").toAbsolutePath().normalize();
@@ -42,7 +42,7 @@ final class SecurityGuideTest {
     }
 
     @Test
-    void theTableHasTheSameRights() throws IOException {
+    void theTableHasTheSamePermissions() throws IOException {
         Set<String> rows = new TreeSet<>();
         section("### At the destination")
                 .lines()

@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The tables of settings in the guides are generated, or name the keys that there are, with the defaults that hold. */
+/** The tables of settings in the guides are either generated, or list the existing keys with their actual defaults. */
 final class SettingsTablesTest {
     private static final Path DOCS = Path.of("../docs").toAbsolutePath().normalize();
     private static final Pattern ROW = Pattern.compile("^\\| `([a-z.]+)` \\| (?:`([^`]*)`)?");

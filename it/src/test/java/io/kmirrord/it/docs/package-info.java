@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The guides say what the code does. */
+/** Checks that the guides match the code. */
 @NullMarked
 package io.kmirrord.it.docs;
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A mirror from its start to its stop, and what becomes of it when the state topic is damaged under running daemons. */
+/** Tests a mirror from its start to its stop, and its behaviour when the state topic is damaged while daemons are running. */
 @Tag("state")
 class LifeIT {
     private static final Duration SOON = Operator.SOON;
@@ -79,7 +79,7 @@ class LifeIT {
     }
 
     @Test
-    void aLogThatStartsInsideABatchStartsThereToo() throws Exception {
+    void aLogStartInsideABatchIsTheSameOnTheDestination() throws Exception {
         TopicPartition before = fiveBatches("deleted-before");
         deleteInsideABatch(before);
         fixture.startTopics(List.of(before.topic()));
@@ -88,7 +88,7 @@ class LifeIT {
     }
 
     @Test
-    void recordsThatAreDeletedLaterAreDeletedHereToo() throws Exception {
+    void recordsThatAreDeletedLaterAreDeletedOnTheDestinationToo() throws Exception {
         TopicPartition later = fiveBatches("deleted-later");
         fixture.startTopics(List.of(later.topic()));
         fixture.awaitMirrored(List.of(later.topic()));
@@ -114,9 +114,9 @@ class LifeIT {
                 .get();
     }
 
-    /** A byte that went wrong, a type and a version of the next release, and a field of it, which is no hindrance. */
+    /** Covers a corrupt byte, a record type and a version from the next release, and a field from that release, which is harmless. */
     @Test
-    void whatCannotBeReadIsSkippedCountedLoggedAndTheMirrorGoesOn() throws Exception {
+    void unreadableRecordsAreSkippedCountedAndLoggedAndMirroringContinues() throws Exception {
         operator.mirror("poisoned", 1);
         double before = Metrics.sum(operator.daemons(), SKIPPED);
         String key = "{\"type\":\"Heartbeat\",\"v\":1,\"nodeId\":70}";
@@ -145,7 +145,7 @@ class LifeIT {
     }
 
     @Test
-    void aDeletedStateTopicStopsAllAndAnImportBringsItBack() throws Exception {
+    void aDeletedStateTopicHaltsEverythingAndAnImportRestoresIt() throws Exception {
         operator.mirror("deleted", 3);
         String file = dir.resolve("state.jsonl").toString();
         operator.mirrorctl("state", "export", file);
@@ -159,7 +159,8 @@ class LifeIT {
                 .as("nothing fetched, nothing cut, up to their end")
                 .isEqualTo(copied);
 
-        // A topic made anew knows nothing of what is copied and fenced: daemons that were restarted refuse it too.
+        // A recreated state topic has no record of which topics are mirrored and fenced, so restarted daemons reject it
+        // too.
         operator.mirrorctl("create", "other", "--source", fixture.source().bootstrapServers());
         fixture.daemons().start();
         operator.await(
@@ -180,11 +181,11 @@ class LifeIT {
     }
 
     /**
-     * A rollback of the state topic: a stop weeks ago, clients that write since, and a state topic that has forgotten
-     * the stop.
+     * The state topic is rolled back: a topic was stopped weeks ago, clients have written to it since, and the state topic has lost the
+     * stop.
      */
     @Test
-    void aRolledBackStateTopicIsNotActedOnAndNothingIsMirroredOver() throws Exception {
+    void aRolledBackStateTopicIsNotActedOnAndNothingIsOverwritten() throws Exception {
         operator.mirror("rolled-back", 1);
         OldState old = OldState.of(
                 fixture.destination(),
@@ -207,7 +208,8 @@ class LifeIT {
         operator.awaitLost("records vanished: partition " + STATE);
         assertThat(operator.destination("rolled-back")).isEqualTo(local);
 
-        // Whoever only starts them again: the state topic says MIRRORING, the fence that this generation was stopped.
+        // The operator only restarts the daemons: the state topic says MIRRORING, but the fence says that this
+        // generation was stopped.
         operator.stopDaemons();
         operator.startDaemons();
         fixture.mirrors().awaitFailed(MIRROR, "rolled-back", 1, FailureCode.STATE_ROLLED_BACK, SOON);

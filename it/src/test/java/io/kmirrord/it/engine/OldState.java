@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Partitions of the state topic as they once were on every broker's disk, as a backup of the hosts holds them.
+ * An earlier snapshot of state topic partitions on every broker's disk, as a backup of the hosts would contain them.
  *
- * @param segments bytes of their log segments
+ * @param segments the bytes of their log segments
  */
 record OldState(Map<Path, byte[]> segments) {
 
-    /** Copies partitions, which nobody writes to meanwhile. */
+    /** Copies partitions, which must not be written to meanwhile. */
     static OldState of(KafkaCluster cluster, Collection<Integer> partitions) throws IOException {
         Map<Path, byte[]> segments = new HashMap<>();
         for (KafkaNode node : cluster.brokers()) {
@@ -40,12 +40,12 @@ record OldState(Map<Path, byte[]> segments) {
         }
     }
 
-    /** Puts them back, in place of what is there. To be called while no broker runs. */
+    /** Restores the partitions, replacing their current files. Call this only while no broker is running. */
     void restore() throws IOException {
         for (Path folder :
                 segments.keySet().stream().map(Path::getParent).distinct().toList()) {
             for (Path file : files(folder)) {
-                // It holds the topic's id, without which the broker takes the folder for a stray.
+                // This file contains the topic id, without which the broker treats the directory as a stray partition.
                 if (!file.endsWith("partition.metadata")) {
                     Files.delete(file);
                 }

@@ -31,7 +31,7 @@ record Operator(MirrorFixture fixture) {
     private static final String MIRROR = MirrorFixture.MIRROR;
     private static final int LINES = 2_000;
 
-    /** Mirrors a new topic of 300 records per partition, and waits until all are there. */
+    /** Mirrors a new topic of 300 records per partition, and waits until all are replicated. */
     void mirror(String topic, int partitions) {
         Records.create(fixture.source(), topic, partitions, 1);
         Records.write(fixture.source(), topic, partitions, 300);
@@ -44,7 +44,7 @@ record Operator(MirrorFixture fixture) {
         return fixture.daemons().byNode().values();
     }
 
-    /** Where a topic begins and ends at the destination, by partition. */
+    /** Returns the start and end offsets of a topic on the destination, by partition. */
     Map<TopicPartition, Offsets> destination(String topic) {
         return fixture.destinationOffsets().of(List.of(topic));
     }
@@ -55,7 +55,7 @@ record Operator(MirrorFixture fixture) {
                 .isTrue();
     }
 
-    /** Runs {@code mirrorctl} at the destination, which must succeed. */
+    /** Runs {@code mirrorctl} on the destination, which must succeed. */
     void mirrorctl(String... arguments) {
         Console console = Console.at(fixture.destination(), arguments);
         assertThat(console.exitCode()).as(console.out() + console.err()).isZero();
@@ -69,7 +69,7 @@ record Operator(MirrorFixture fixture) {
         awaitLost(String.valueOf(fixture.mirrors().topic().topicId()), "records vanished");
     }
 
-    /** Waits until every daemon says that the state topic is lost, and why, shows it, and acts for no partition. */
+    /** Waits until every daemon reports that the state topic is lost and why, shows that status, and handles no partition. */
     void awaitLost(String... reasons) {
         await(
                 "every daemon has noticed",
@@ -97,7 +97,7 @@ record Operator(MirrorFixture fixture) {
         fixture.daemons().start();
     }
 
-    /** Fails unless the destination refuses a client's write. */
+    /** Fails unless the destination rejects a client's write. */
     void requireFenced(String topic) {
         try (Producer<String, String> client =
                 Clients.idempotent(fixture.destination().bootstrapServers())) {
@@ -107,7 +107,7 @@ record Operator(MirrorFixture fixture) {
         }
     }
 
-    /** Writes to the state topic what another program might. */
+    /** Writes a record to the state topic, as another program might. */
     void writeToState(int partition, String key, String value) throws Exception {
         try (Producer<String, String> client =
                 Clients.idempotent(fixture.destination().bootstrapServers())) {

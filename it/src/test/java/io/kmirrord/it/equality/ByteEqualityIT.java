@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The whole workload of one source of two brokers, copied into every supported version. */
+/** The whole workload of a source with two brokers, replicated to every supported version. */
 @Tag("versions")
 class ByteEqualityIT {
 
@@ -51,7 +51,7 @@ class ByteEqualityIT {
                 KafkaCluster.builder()
                         .brokers(2)
                         .property("log.cleaner.backoff.ms", "200")
-                        // What is in flight stays so, however slow the machine.
+                        // Open transactions stay open, however slow the machine is.
                         .property("transaction.abort.timed.out.transaction.cleanup.interval.ms", "86400000"));
         WorkloadSpec spec = WorkloadSpec.whole("equality-", 11, Instant.now())
                 .withReplicationFactor(2)

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.zip.CRC32;
 
 /**
- * A segment as brokers before 0.11 wrote it: one message of magic 1 after the other, no batches. No broker that runs today
- * writes it, but each reads it where an upgrade left it behind.
+ * A segment as brokers before 0.11 wrote it: one message of magic 1 after the other, no batches. No current broker writes this format, but
+ * each reads it if it remains from before an upgrade.
  *
  * <pre>
  * offset int64 | size int32 | crc int32 | magic int8 = 1 | attributes int8 | timestamp int64 | key, value: int32 and bytes
@@ -23,7 +23,7 @@ final class OldFormatSegment {
 
     private OldFormatSegment() {}
 
-    /** Replaces what a stopped broker has in a partition directory; its indexes are built again when it starts. */
+    /** Replaces the contents of a stopped broker's partition directory. The broker rebuilds the indexes when it starts. */
     static void plant(Path partitionDirectory, int messages) throws IOException {
         try (DirectoryStream<Path> old = Files.newDirectoryStream(partitionDirectory, "0*")) {
             for (Path file : old) {

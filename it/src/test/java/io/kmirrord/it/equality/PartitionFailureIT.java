@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A partition that cannot be mirrored fails alone, says why, and harms no other. */
+/** A partition that cannot be mirrored fails with a reason, and does not affect other partitions. */
 @Tag("invariant")
 class PartitionFailureIT {
 
@@ -48,7 +48,7 @@ class PartitionFailureIT {
         source = CLUSTERS.start("source", KafkaCluster.builder());
         try (var admin = source.admin()) {
             NewTopic large = new NewTopic(LARGE, 2, (short) 1).configs(Map.of("max.message.bytes", "4194304"));
-            // The old messages are of 1970: the default retention would take them on its first round.
+            // The old messages have timestamps from 1970, so the default retention would delete them in its first run.
             NewTopic old = new NewTopic(OLD, 2, (short) 1).configs(Map.of("retention.ms", "-1"));
             admin.createTopics(List.of(large, old)).all().get();
         }
@@ -67,7 +67,7 @@ class PartitionFailureIT {
     }
 
     @Test
-    void anOldMessageFormatFailsItsPartitionAlone() {
+    void anOldMessageFormatFailsOnlyItsPartition() {
         TopicPartition failing = new TopicPartition(OLD, 1);
         assertThat(fixture.sourceOffsets().require(failing))
                 .as("the source serves the old messages")
@@ -79,7 +79,7 @@ class PartitionFailureIT {
     }
 
     @Test
-    void aRecordLargerThanTheSegmentOfTheDestinationHoldsUpItsPartitionAloneAndNotForLong() throws Exception {
+    void aRecordLargerThanTheDestinationSegmentBrieflyBlocksOnlyItsPartition() throws Exception {
         write(LARGE, 0, 10);
         write(LARGE, 1, 10);
         fixture.awaitMirrored(List.of(LARGE));
@@ -90,7 +90,7 @@ class PartitionFailureIT {
 
         assertFails(failing, "segment");
         assertStillMirrors(new TopicPartition(LARGE, 1));
-        // The sync of configs makes the segments here larger, and does not undo it.
+        // The config sync increases the segment size on the destination, and does not revert it.
         assertStillMirrors(failing);
         assertThat(fixture.destination().node(1).isAlive()).isTrue();
     }

@@ -26,10 +26,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Applications that read with read_committed get the records that they would get at the source, from every replica. */
+/** Applications that read with read_committed get the records that they would get on the source, from every replica. */
 @Tag("push")
 final class ReadCommittedIT {
-    /** Of an entry of a transaction index: version, producer id, first, last and last stable offset. */
+    /** The size of a transaction index entry: version, producer id, first offset, last offset and last stable offset. */
     private static final int ENTRY_BYTES = 34;
 
     private static final int LAST_STABLE_OFFSET = 26;
@@ -69,7 +69,7 @@ final class ReadCommittedIT {
         }
     }
 
-    /** Releases before this one, and followers of stock Kafka, write a last stable offset behind the next transaction. */
+    /** Earlier releases, and followers of stock Kafka, write a last stable offset beyond the next transaction. */
     @Test
     void anIndexWrittenByAnEarlierReleaseIsFoundAndRepaired() throws Exception {
         TopicPartition partition = mirrored("earlier");
@@ -103,7 +103,7 @@ final class ReadCommittedIT {
         return new TopicPartition(topic, 0);
     }
 
-    /** One producer aborts, begins again, writes much, and aborts after another one has committed. */
+    /** One producer aborts, starts a new transaction, writes many records, and aborts again after another producer has committed. */
     private static void abortTwice(String topic) throws Exception {
         try (Producer<String, String> aborts = Clients.transactional(source.bootstrapServers(), topic + "-aborts");
                 Producer<String, String> commits =

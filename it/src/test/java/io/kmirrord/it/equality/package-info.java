@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The first promise: what the source holds, every replica of the destination holds, byte for byte. */
+/** The first guarantee: every replica of the destination contains the source's records, byte for byte. */
 @NullMarked
 package io.kmirrord.it.equality;
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Clusters that mirror clusters: chains, fans, both ways at once. Three sites of one broker each. */
+/** Clusters that mirror other clusters: chains, fan-out, fan-in, and both directions simultaneously. Three sites of one broker each. */
 @Tag("failback")
 class ChainIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -83,7 +83,7 @@ class ChainIT {
     }
 
     @Test
-    void fanOutFanInAndBothWaysOnTopicsOfTheirOwn() {
+    void fanOutFanInAndBothDirectionsOnSeparateTopics() {
         create(a, "of-a");
         create(b, "of-b");
         MirrorFixture ab = mirror("fan-a-b", a, b);
@@ -103,7 +103,7 @@ class ChainIT {
     }
 
     @Test
-    void aLoopOfTwoIsRefusedWithTheNamesOfTheMirrors() {
+    void aLoopOfTwoIsRejectedWithTheNamesOfTheMirrors() {
         create(a, "loop");
         MirrorFixture ab = mirror("loop-a-b", a, b);
         MirrorFixture ba = mirror("loop-b-a", b, a);
@@ -111,13 +111,13 @@ class ChainIT {
         ba.startTopics(List.of("loop"));
         String detail = ba.mirrors().awaitFailed(ba.mirror(), "loop", 2, FailureCode.MIRROR_LOOP, SOON);
         assertThat(detail).contains("loop-a-b");
-        // Nothing of it was fenced or cut: applications go on.
+        // Nothing was fenced or truncated, so applications continue.
         Records.write(a.cluster(), new TopicPartition("loop", 0), 10, 100);
         ab.awaitMirrored(List.of("loop"));
     }
 
     @Test
-    void aRingOfThreeIsRefusedWithTheNamesOfTheMirrors() {
+    void aRingOfThreeIsRejectedWithTheNamesOfTheMirrors() {
         create(a, "ring");
         MirrorFixture ab = mirror("ring-a-b", a, b);
         MirrorFixture bc = mirror("ring-b-c", b, c);
@@ -129,13 +129,13 @@ class ChainIT {
         ca.startTopics(List.of("ring"));
         String detail = ca.mirrors().awaitFailed(ca.mirror(), "ring", 2, FailureCode.MIRROR_LOOP, SOON);
         assertThat(detail).contains("ring-a-b").contains("ring-b-c");
-        // Nothing of it was fenced or cut: applications go on.
+        // Nothing was fenced or truncated, so applications continue.
         Records.write(a.cluster(), "ring", 2, 100);
         new Equality(bc).require(List.of("ring"));
-        // Opened anywhere, the ring is none any more.
+        // Stopping any one mirror breaks the ring.
         ab.mirrors().request(ab.mirror(), List.of("ring"), Desired.STOPPED);
         await(ab, "ring", StateName.STOPPED);
-        // What is left to ask is whether the old source may be emptied: it never was a copy.
+        // Emptying the former source still needs consent, because it was never a mirror topic.
         ca.mirrors().awaitFailed(ca.mirror(), "ring", 2, FailureCode.CUT_TO_EMPTY, SOON);
     }
 

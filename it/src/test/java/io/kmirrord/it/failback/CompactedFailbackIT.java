@@ -126,7 +126,7 @@ final class CompactedFailbackIT {
         new TopicChanges(site.offsets().admin()).set(topic, Map.of(RETENTION, "604800000"));
     }
 
-    /** The time itself is the subject. */
+    /** The elapsed time itself is under test. */
     private static void outlast(long sinceMs, long ms) {
         Awaitility.await().atMost(UnevenSites.SOON).until(() -> System.currentTimeMillis() > sinceMs + ms);
     }

@@ -29,12 +29,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Failbacks of sites whose replicas were away, and led without having everything. */
+/** Failbacks between sites whose replicas were offline, and then became leaders without having all records. */
 @Tag("failback")
 class ElectionsBeforeFailbackIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final int COMMON = 100;
-    /** Mirrored, and lost at one of the sites afterwards. */
+    /** The number of records that are mirrored, and then lost at one of the sites. */
     private static final int LOST = 60;
 
     @RegisterExtension
@@ -57,7 +57,7 @@ class ElectionsBeforeFailbackIT {
                 destination.fixture().destinationOffsets().admin());
     }
 
-    /** Makes a topic at A and mirrors it. */
+    /** Creates a topic on A and mirrors it. */
     private static TopicPartition mirrored(String topic, int replicas) throws Exception {
         Records.create(forth.source(), new NewTopic(topic, 1, (short) replicas).configs(LaggingLeaders.ALLOWED));
         TopicPartition partition = new TopicPartition(topic, 0);
@@ -80,7 +80,7 @@ class ElectionsBeforeFailbackIT {
         Records.write(forth.source(), partition, count, text);
     }
 
-    /** Requires that A becomes equal to B, everywhere, and that what A cut from an offset on is saved. */
+    /** Requires that every replica of A becomes equal to B, and that the records that A truncated from an offset are salvaged. */
     private static void failBack(TopicPartition partition, long from) {
         SavedRecords saved = new SavedRecords(back.fixture());
         saved.remember(partition);
@@ -92,7 +92,7 @@ class ElectionsBeforeFailbackIT {
     }
 
     @Test
-    void theOldSourceLostByAnElectionWhatWasMirrored() throws Exception {
+    void theFormerSourceLostMirroredRecordsInAnElection() throws Exception {
         TopicPartition partition = mirrored("lost-at-a", 2);
         LaggingLeaders atA = elections(back);
         KafkaNode lagging = atA.lag(partition);
@@ -107,7 +107,7 @@ class ElectionsBeforeFailbackIT {
     }
 
     @Test
-    void theNewSourceLostByAnElectionWhatWasMirrored() throws Exception {
+    void theNewSourceLostMirroredRecordsInAnElection() throws Exception {
         TopicPartition partition = mirrored("lost-at-b", 2);
         LaggingLeaders atB = elections(forth);
         KafkaNode lagging = atB.lag(partition);
@@ -122,9 +122,9 @@ class ElectionsBeforeFailbackIT {
         failBack(partition, COMMON);
     }
 
-    /** What the old source lost comes back with its former leader, which wins in turn; what the new one lost stays lost. */
+    /** The records that the former source lost return when its former leader is elected again; those that the new source lost stay lost. */
     @Test
-    void bothSitesLostRecordsByElections() throws Exception {
+    void bothSitesLostRecordsInElections() throws Exception {
         TopicPartition partition = mirrored("lost-at-both", 2);
         LaggingLeaders atA = elections(back);
         LaggingLeaders atB = elections(forth);
@@ -147,26 +147,26 @@ class ElectionsBeforeFailbackIT {
     @Test
     @DisplayName(
             "Replica that missed a cut: a replica that was away during the cut heals by its epochs alone, and nobody reads old records of it")
-    void aFollowerThatWasAwayDuringTheCut() throws Exception {
+    void aFollowerThatWasOfflineDuringTheTruncation() throws Exception {
         awayDuringTheCut("follower-away", false);
     }
 
     @Test
     @DisplayName("Replica that missed a cut: so does the former leader")
-    void aLeaderThatWasAwayDuringTheCut() throws Exception {
+    void aLeaderThatWasOfflineDuringTheTruncation() throws Exception {
         awayDuringTheCut("leader-away", true);
     }
 
     private static void awayDuringTheCut(String topic, boolean leader) throws Exception {
         TopicPartition partition = mirrored(topic, 3);
         forth.stop(topic, 1);
-        // As many records in batches as long: but for their epochs nothing tells the two tails apart.
+        // The same number of records in batches of the same size: only the leader epochs distinguish the two tails.
         writeAtA(partition, 1, "A");
         writeAtA(partition, 69, "A");
         writeAtB(partition, 69, "B");
         SavedRecords saved = new SavedRecords(back.fixture());
         saved.remember(partition);
-        // Nothing is cut before it can be saved.
+        // Nothing is truncated before it can be salvaged.
         Path salvages = back.fixture().site().salvage().resolve(back.fixture().mirror());
         Path inTheWay = Files.createFile(Files.createDirectories(salvages).resolve(partition.toString()));
         back.startRefused(topic, FailureCode.SALVAGE_FAILED);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The old source comes back: it becomes a destination, and later the source again. */
+/** The former source returns: it becomes a destination, and later the source again. */
 @Tag("failback")
 class FailbackIT {
     private static final int PARTITIONS = 3;
@@ -57,7 +57,7 @@ class FailbackIT {
         }
     }
 
-    /** The destination becomes the source, while the old source is written to still. */
+    /** The destination becomes the source, while clients still write to the former source. */
     private static void failOver(String topic, Pair.Way from, Pair.Way to) throws Exception {
         Records.write(from.source(), topic, PARTITIONS, 100);
         from.fixture().awaitMirrored(List.of(topic));
@@ -91,7 +91,7 @@ class FailbackIT {
     @Test
     @DisplayName(
             "an offset that a group committed with an epoch of the source is good after failover, failback and restarts")
-    void committedEpochsOfTheSourceStayGood() throws Exception {
+    void epochsCommittedOnTheSourceStayValid() throws Exception {
         Records.create(pair.forth().source(), "read", 1, 3);
         TopicPartition partition = new TopicPartition("read", 0);
         Records.write(pair.forth().source(), partition, 100, 100);
@@ -104,9 +104,10 @@ class FailbackIT {
         pair.forth().stop("read", 1);
         Records.write(pair.forth().fixture().destination(), partition, 50, 100);
         group.readOn(pair.forth().fixture().destination(), 150, 250);
-        // One that is not known over there: a round of the reverse mirror would bring the other to where it is by now.
+        // Uses a group that the other cluster does not know: a sync of the reverse mirror would move the first group to
+        // its current offset.
         Group returned = new Group("returned", partition);
-        // The last record of the first source; the mark of the stop lies behind it.
+        // The last record of the first source; the mark of the stop follows it.
         returned.commitAsTheSourceDoes(
                 pair.back().source(), pair.back().fixture().destination(), 200);
         pair.back().start("read", 1);
@@ -118,7 +119,7 @@ class FailbackIT {
     @Test
     @DisplayName(
             "Stale group offsets: after a cut no group is beyond it, and none skips what was written here after the next stop")
-    void groupsAreClampedToTheCut() throws Exception {
+    void groupsAreClampedToTheTruncationOffset() throws Exception {
         TopicPartition partition = new TopicPartition("grouped", 0);
         Records.create(pair.forth().source(), "grouped", 1, 3);
         Records.write(pair.forth().source(), partition, 100, 100);

@@ -20,7 +20,10 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 record Group(String name, TopicPartition partition) {
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    /** Reads at one cluster up to an offset, and commits at the other what a consumer commits there: epoch and all. */
+    /**
+     * Reads from one cluster up to an offset, and commits on the other cluster the offset and leader epoch that a consumer would commit on
+     * the first.
+     */
     void commitAsTheSourceDoes(KafkaCluster source, KafkaCluster destination, long offset)
             throws ExecutionException, InterruptedException {
         List<ConsumerRecord<byte[], byte[]>> last = new ArrayList<>();
@@ -45,7 +48,9 @@ record Group(String name, TopicPartition partition) {
         }
     }
 
-    /** Lets consumers of the group, the second of which is a restart of the first, read everything from an offset on, once. */
+    /**
+     * Runs two consumers of the group, the second as a restart of the first, which together read every record from an offset exactly once.
+     */
     void readOn(KafkaCluster cluster, long from, long atLeastTo) {
         List<Long> offsets = new ArrayList<>();
         for (int run = 0; run < 2; run++) {

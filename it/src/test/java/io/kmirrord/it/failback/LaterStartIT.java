@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Copies that begin later than the source: what they lack stays there, whichever way the topic is mirrored later. */
+/**
+ * Mirror topics that start at a later offset than the source. The source keeps the earlier records, whichever direction the topic is
+ * mirrored in later.
+ */
 @Tag("failback")
 final class LaterStartIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -34,7 +37,7 @@ final class LaterStartIT {
     private static Pair.Way forth;
     private static Pair.Way back;
 
-    /** The old source would follow the log start of its copy at once, if it took it for a deletion. */
+    /** The former source would immediately follow the log start offset of its mirror topic, if it mistook that for a deletion. */
     @BeforeAll
     static void start() {
         Pair pair = Pair.start(CLUSTERS, KafkaCluster::builder, Map.of("source.shrink.delay.ms", "0"));
@@ -42,7 +45,7 @@ final class LaterStartIT {
         back = pair.back();
     }
 
-    /** Waits until a copy ends where its source does, and requires that it begins at an offset. */
+    /** Waits until a mirror partition has its source's end offset, and requires that it starts at the given offset. */
     private static void awaitCopy(Pair.Way way, TopicPartition partition, long start) {
         long end = way.fixture().sourceOffsets().require(partition).highWatermark();
         Offsets copied = new Offsets(start, end, end);
@@ -63,7 +66,7 @@ final class LaterStartIT {
     }
 
     @Test
-    void aFailbackKeepsTheHistoryThatTheCopyNeverHad() throws Exception {
+    void aFailbackKeepsTheHistoryThatTheMirrorTopicNeverHad() throws Exception {
         TopicPartition partition = new TopicPartition("orders", 0);
         Records.create(forth.source(), "orders", 1, 1);
         Records.write(forth.source(), partition, OLD, "old");
@@ -78,13 +81,14 @@ final class LaterStartIT {
         Records.write(back.source(), partition, NEW, "written after the failback");
         awaitCopy(back, partition, 0);
 
-        // A drill: the next generation knows it too.
+        // After a drill, the next generation keeps the history too.
         back.stop("orders", 1);
         back.fixture().startTopics(List.of("orders"));
         Records.write(back.source(), partition, NEW, "written after the drill");
         awaitCopy(back, partition, 0);
 
-        // What is deleted at the new source is deleted here too, with all that is older.
+        // Records that are deleted on the new source are deleted on the destination too, together with all older
+        // records.
         try (var admin = back.source().admin()) {
             new TopicChanges(admin).deleteBefore(partition, OLD + 5);
         }
@@ -95,7 +99,7 @@ final class LaterStartIT {
     }
 
     @Test
-    void aCopyBeginsWithTheFirstRecordOfATime() throws Exception {
+    void aMirrorTopicStartsAtTheFirstRecordOfATimestamp() throws Exception {
         TopicPartition partition = new TopicPartition("payments", 0);
         Records.create(forth.source(), "payments", 1, 1);
         Records.write(forth.source(), partition, OLD, "old");
@@ -106,7 +110,7 @@ final class LaterStartIT {
         start("payments", time.toString());
         awaitCopy(forth, partition, OLD);
 
-        // The next generation goes on, and is no copy that lost its beginning.
+        // The next generation continues, and is not treated as a mirror topic that lost its first records.
         forth.stop("payments", 1);
         forth.fixture().startTopics(List.of("payments"));
         Records.write(forth.source(), partition, NEW, "newer");

@@ -80,7 +80,7 @@ final class OffsetGapIT {
         west = sites.cluster("west");
         east = sites.cluster("east");
         Records.create(west, EVENTS.topic(), 2, 1);
-        // Its tombstones expire before the failback, which must not take the gap for removed ones.
+        // Its tombstones expire before the failback, which must not mistake the gap for removed ones.
         Records.create(
                 west,
                 new NewTopic(TABLE.topic(), 2, (short) 1)

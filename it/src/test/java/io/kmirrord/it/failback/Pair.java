@@ -37,7 +37,7 @@ final class Pair {
 
     private final MirrorFixture forth;
     private final MirrorFixture back;
-    /** Highest leader epoch seen of each partition, at either site: they may never fall. */
+    /** The highest leader epoch seen for each partition at either site. It must never decrease. */
     private final Map<TopicPartition, Integer> epochs = new HashMap<>();
 
     private Pair(MirrorFixture forth, MirrorFixture back) {
@@ -52,8 +52,8 @@ final class Pair {
     /**
      * Starts two sites.
      *
-     * @param builder makes what each site is built of
-     * @param settings of both mirrors, beyond their source
+     * @param builder supplies the cluster builder of each site
+     * @param settings the settings of both mirrors, in addition to their source
      */
     static Pair start(Clusters clusters, Supplier<KafkaClusterBuilder> builder, Map<String, String> settings) {
         return clusters.both(
@@ -107,20 +107,20 @@ final class Pair {
             requireEpochs(topic, partitions);
         }
 
-        /** Starts a topic whose partition 0 needs a consent that was not given. Returns what it fails with. */
+        /** Starts a topic whose partition 0 needs a consent that was not given. Returns the failure message. */
         String startRefused(String topic, FailureCode code) {
             fixture.startTopics(List.of(topic));
             return fixture.mirrors().awaitFailed(fixture.mirror(), topic, 1, code, SOON);
         }
 
-        /** Agrees to what a start was refused for, as operators do, and waits until the topic is equal to the source. */
+        /** Gives the consent for which a start was rejected, as an operator would, and waits until the topic is equal to the source. */
         void agree(String topic, String consent) {
             Console run = Console.at(destination().cluster(), "start", fixture.mirror(), "--topics", topic, consent);
             assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
             awaitEqual(topic, 1);
         }
 
-        /** Stops a topic; the source may go on. */
+        /** Stops a topic; the source may keep running. */
         void stop(String topic, int partitions) {
             fixture.mirrors().request(fixture.mirror(), List.of(topic), Desired.STOPPED);
             fixture.mirrors().awaitState(fixture.mirror(), topic, partitions, StateName.STOPPED, SOON);
@@ -134,7 +134,7 @@ final class Pair {
                     "kmirrord_fetched_bytes_total{mirror=\"" + fixture.mirror() + "\"}");
         }
 
-        /** Last mirror offset of a topic that is stopped, which must be that of all its partitions. */
+        /** Returns the last mirrored offset of a stopped topic, which must be the same for all its partitions. */
         long mirroredTo(String topic) {
             Set<Long> ends = fixture.mirrors().states(fixture.mirror(), topic).values().stream()
                     .map(state -> Objects.requireNonNull(state.position()).lmo())
@@ -160,7 +160,7 @@ final class Pair {
             return bytes;
         }
 
-        /** Requires that what was fetched is the difference: no batch below an offset; one above it may come twice. */
+        /** Requires that only the difference was fetched: no batch below an offset. A batch above it may be fetched twice. */
         void requireFetched(long fetchedBefore, String topic, int partitions, long common) throws IOException {
             assertThat(fetchedBytes() - fetchedBefore)
                     .as("bytes of %s that were fetched", topic)
@@ -168,7 +168,7 @@ final class Pair {
                     .isLessThanOrEqualTo(2 * bytesFrom(topic, partitions, common));
         }
 
-        /** Waits until a salvage of each partition is listed that holds what was written there from an offset on. */
+        /** Waits until each partition has a listed salvage that contains the records written to it from an offset. */
         void requireSaved(String topic, int partitions, long from, long records) {
             List<RecordValue.Salvage> wanted = new ArrayList<>();
             assertThat(Poll.until(SOON, () -> {

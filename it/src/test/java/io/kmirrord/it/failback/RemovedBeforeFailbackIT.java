@@ -37,13 +37,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Failbacks where cleaners or retention removed what both sites had in common. */
+/** Failbacks after compaction or retention has removed the records that both sites had in common. */
 @Tag("failback")
 class RemovedBeforeFailbackIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String OVERWRITE = "--overwrite-local";
     private static final int COMMON = 100;
-    /** What the old source wrote after the stop. */
+    /** The number of records that the former source wrote after the stop. */
     private static final int TAIL = 30;
 
     private static final int KEYS = 10;
@@ -77,7 +77,7 @@ class RemovedBeforeFailbackIT {
                 .property("log.cleaner.backoff.ms", "500");
     }
 
-    /** Mirrors a topic from A to B, stops, and lets both write; B's mark lies where A's tail begins. */
+    /** Mirrors a topic from A to B, stops it, and writes to both. B's mark is at the offset where A's tail starts. */
     private static TopicPartition splitBrain(String topic, int writtenAtB) {
         Records.create(forth.source(), topic, 1, 3);
         TopicPartition partition = new TopicPartition(topic, 0);
@@ -96,14 +96,14 @@ class RemovedBeforeFailbackIT {
         return saved;
     }
 
-    /** Starts where offsets of both sites will not be equal yet; the tail of A must be saved. */
+    /** Starts mirroring while the offsets of the sites cannot be equal yet. The tail of A must be salvaged. */
     private static void startMirroring(TopicPartition partition, SavedRecords saved) {
         back.fixture().startTopics(List.of(partition.topic()));
         back.fixture().mirrors().awaitState(back.fixture().mirror(), partition.topic(), 1, StateName.MIRRORING, SOON);
         saved.require(partition, COMMON);
     }
 
-    /** Requires that the copy goes on and is the same whoever leads. */
+    /** Requires that replication continues, and that the log is the same whichever replica leads. */
     private static void requireGoesOn(TopicPartition partition) {
         Records.write(back.source(), partition, 20, "after the failback");
         new Equality(back.fixture()).require(List.of(partition.topic()));
@@ -129,7 +129,7 @@ class RemovedBeforeFailbackIT {
         SavedRecords saved = remembered(partition);
         back.start(partition.topic(), 1);
         saved.require(partition, COMMON);
-        // What B wrote and deleted before A could copy it.
+        // The records that B wrote and deleted before A could replicate them.
         Console run = Console.at(
                 back.destination().cluster(),
                 "describe",
@@ -146,7 +146,7 @@ class RemovedBeforeFailbackIT {
     }
 
     @Test
-    void theOldSourceDeletedTheCommonPart() throws Exception {
+    void theFormerSourceDeletedTheCommonPart() throws Exception {
         TopicPartition partition = splitBrain("deleted-at-a", 50);
         atA.deleteBefore(partition, COMMON + 10);
         SavedRecords saved = remembered(partition);
@@ -160,7 +160,7 @@ class RemovedBeforeFailbackIT {
     }
 
     @Test
-    void theOldSourceDeletedTheBeginningOfTheCommonPart() throws Exception {
+    void theFormerSourceDeletedTheStartOfTheCommonPart() throws Exception {
         TopicPartition partition = splitBrain("shortened-at-a", 50);
         atA.deleteBefore(partition, COMMON / 2);
         SavedRecords saved = remembered(partition);
@@ -186,10 +186,10 @@ class RemovedBeforeFailbackIT {
         requireGoesOn(partition);
     }
 
-    /** An empty log needs nobody's consent; that it begins above the common part must not make the copy begin there. */
+    /** An empty log needs no consent. It starts above the common part, but replication must not start at that offset. */
     @ParameterizedTest
     @ValueSource(ints = {10, 50})
-    void retentionEmptiedTheOldSource(int writtenAtB) throws Exception {
+    void retentionEmptiedTheFormerSource(int writtenAtB) throws Exception {
         TopicPartition partition = splitBrain("expired-at-a-" + writtenAtB, writtenAtB);
         expire(atA, back, partition, COMMON + TAIL);
         back.start(partition.topic(), 1);
@@ -206,7 +206,7 @@ class RemovedBeforeFailbackIT {
         requireGoesOn(partition);
     }
 
-    /** Whichever ends first. */
+    /** Either log may have the lower end offset. */
     @ParameterizedTest
     @ValueSource(ints = {10, 50})
     void retentionEmptiedBoth(int writtenAtB) throws Exception {
@@ -217,7 +217,7 @@ class RemovedBeforeFailbackIT {
         requireGoesOn(partition);
     }
 
-    /** Lets retention remove all records of a topic, and is over then. */
+    /** Lets retention remove all records of a topic, and then makes the retention unlimited. */
     private static void expire(TopicChanges changes, Pair.Way at, TopicPartition partition, long end) throws Exception {
         changes.set(partition.topic(), Map.of("retention.ms", "1"));
         assertThat(Poll.until(SOON, () -> offsets(at, partition).equals(new Offsets(end, end, end))))
@@ -230,7 +230,7 @@ class RemovedBeforeFailbackIT {
     @ValueSource(ints = {1, 3})
     @DisplayName(
             "Cut after compaction: keys that a cleaner removed below the cut come back, by a full copy that needs consent")
-    void aCleanerPassedTheCut(int replicas) throws Exception {
+    void aCleanerPassedTheTruncationOffset(int replicas) throws Exception {
         TopicPartition partition = compacted("cleaned-" + replicas, replicas, Map.of());
         int end = KEYS + writeTailOfA(partition);
         // The cleaner can take two passes, and a config change does not end one that is running.
@@ -254,7 +254,7 @@ class RemovedBeforeFailbackIT {
 
     @Test
     @DisplayName("Cut after compaction: where no cleaner passed the cut, a compacted topic costs the difference")
-    void noCleanerPassedTheCut() throws Exception {
+    void noCleanerPassedTheTruncationOffset() throws Exception {
         TopicPartition partition = compacted("uncleaned", 1, NOT_CLEANED);
         writeTailOfA(partition);
         SavedRecords saved = remembered(partition);
@@ -273,7 +273,7 @@ class RemovedBeforeFailbackIT {
         }
     }
 
-    /** A compacted topic that both sites have some keys of, and B others. */
+    /** Creates a compacted topic with some keys on both sites, and further keys only on B. */
     private static TopicPartition compacted(String topic, int replicas, Map<String, String> more) throws Exception {
         Map<String, String> configs = new HashMap<>(COMPACTED);
         configs.putAll(more);
@@ -289,7 +289,7 @@ class RemovedBeforeFailbackIT {
         return partition;
     }
 
-    /** Writes all common keys again, in segments of their own that a cleaner may take. Returns the number of records. */
+    /** Writes all common keys again, in separate segments that a cleaner may compact. Returns the number of records. */
     private static int writeTailOfA(TopicPartition partition) {
         writeKeys(forth.source(), partition, 2, 0, KEYS, "A");
         writeKeys(forth.source(), partition, 4, 0, KEYS, "A, again");
@@ -297,7 +297,7 @@ class RemovedBeforeFailbackIT {
         return 2 * KEYS + 3;
     }
 
-    /** @param minute of the records' time, which ends a segment more than one minute before */
+    /** @param minute the records' timestamp in minutes, which rolls a segment that is more than one minute older */
     private static void writeKeys(
             KafkaCluster cluster, TopicPartition partition, int minute, int from, int to, @Nullable String text) {
         long time = System.currentTimeMillis()
@@ -318,7 +318,7 @@ class RemovedBeforeFailbackIT {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Records below an offset that each replica of A has, by node. */
+    /** Returns the number of records below an offset in each replica of A, by node. */
     private static Map<Integer, Integer> replicas(TopicPartition partition, long below) {
         Map<Integer, Integer> counts = new HashMap<>();
         LogBytes.ofAll(back.destination().cluster(), partition).keySet().forEach(id -> {

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * East, the former source, returns from a disk snapshot after west has compacted the last mirrored batch away. Only the evidence of the
- * stop then tells whether the logs agree. West's third broker is down.
+ * East, the former source, returns from a disk snapshot after west has removed the last mirrored batch by compaction. Only the evidence of
+ * the stop then shows whether the logs agree. West's third broker is down.
  */
 @Tag("failback")
 final class RestoredCompactedIT {

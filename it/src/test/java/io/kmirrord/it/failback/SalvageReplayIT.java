@@ -288,7 +288,7 @@ final class SalvageReplayIT {
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void afterTheWayBackTheRecordsGoToThisClusterAndThoseOfADrillNowhere() throws IOException {
+    void afterSwitchingBackRecordsAreReplayedLocallyButNotThoseOfADrill() throws IOException {
         run(ExitCode.OK, "--cluster west failover east --topics late --yes");
         run(ExitCode.OK, "--cluster west failback east --topics late --yes --active west");
 

@@ -147,7 +147,7 @@ final class TopicPrefixIT {
 
     @Test
     @Order(3)
-    void oppositeMirrorsSkipEachOthersCopies() throws Exception {
+    void oppositeMirrorsSkipEachOthersMirrorTopics() throws Exception {
         Records.create(sites.cluster("east"), "payments", 1, 1);
         Records.write(sites.cluster("east"), new TopicPartition("payments", 0), 5, "east");
         ok("--cluster west create opposite --source east --set topic.prefix=east. --topics .*");

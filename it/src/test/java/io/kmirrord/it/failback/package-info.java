@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The promise of a failback: the old source becomes equal again by copying only the difference, and nothing is lost unsaved. */
+/**
+ * The guarantee of a failback: the former source becomes equal again by replicating only the difference, and no record is removed without a
+ * salvage.
+ */
 @NullMarked
 package io.kmirrord.it.failback;
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A stop succeeds whatever the mirrored records and the settings of their topic are, and leaves nothing in the way of the next start. */
+/** A stop succeeds regardless of the mirrored records and their topic's configs, and leaves nothing that blocks the next start. */
 @Tag("push")
 final class AnyDataIT {
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -43,9 +43,9 @@ final class AnyDataIT {
         source = fixture.source();
     }
 
-    /** Every source before Kafka 4.0 accepts such records; the destination would refuse them from a client. */
+    /** Every source before Kafka 4.0 accepts such records; the destination would reject them from a client. */
     @Test
-    void aRecordStampedFarAheadDoesNotHoldUpAStop() throws Exception {
+    void aRecordWithAFarFutureTimestampDoesNotBlockAStop() throws Exception {
         String topic = "ahead";
         Records.create(
                 source,
@@ -59,9 +59,9 @@ final class AnyDataIT {
         stop(topic);
     }
 
-    /** Operators close a topic to writers in this way; the setting comes here with the others. */
+    /** Operators close a topic to writers in this way; the config is synced to the destination with the others. */
     @Test
-    void aLimitBelowTheSizeOfAMarkerDoesNotHoldUpAStop() throws Exception {
+    void aLimitBelowTheSizeOfAMarkerDoesNotBlockAStop() throws Exception {
         String topic = "closed";
         Records.create(source, topic, 1, 1);
         try (Producer<String, String> producer = Clients.transactional(source.bootstrapServers(), topic)) {

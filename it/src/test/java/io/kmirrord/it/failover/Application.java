@@ -18,7 +18,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/** An application that writes at one cluster and remembers what was acknowledged to it, and where. Not thread-safe. */
+/** An application that writes to one cluster, and remembers the acknowledged records and their offsets. Not thread-safe. */
 final class Application implements AutoCloseable {
     private static final int TRANSACTION_MS = 120_000;
     private static final int DELIVERY_MS = 120_000;
@@ -45,7 +45,7 @@ final class Application implements AutoCloseable {
         return new Application(name, false, () -> patient(cluster, "acks", "all", "enable.idempotence", true));
     }
 
-    /** One whose transactional id is its name. */
+    /** Returns an application whose transactional id is its name. */
     static Application transactional(KafkaCluster cluster, String name) {
         return new Application(name, true, () -> {
             Producer<String, String> producer =
@@ -55,7 +55,7 @@ final class Application implements AutoCloseable {
         });
     }
 
-    /** As patient as Kafka's producers are by default, which applications leave alone. */
+    /** Returns a producer with Kafka's default timeouts, which applications usually keep. */
     private static Producer<String, String> patient(KafkaCluster cluster, Object... settings) {
         Object[] all = Arrays.copyOf(settings, settings.length + 2);
         all[settings.length] = "delivery.timeout.ms";
@@ -67,13 +67,16 @@ final class Application implements AutoCloseable {
         return transactional;
     }
 
-    /** Starts a transactional one again: the same producer id with a later epoch. */
+    /** Restarts a transactional application: it gets the same producer id with a later epoch. */
     void restart() {
         close();
         producer = start.get();
     }
 
-    /** Writes records to each of a topic's first partitions, in one transaction if it has them; each must be acknowledged. */
+    /**
+     * Writes records to each of a topic's first partitions, in one transaction if the application is transactional; each must be
+     * acknowledged.
+     */
     void write(String topic, int partitions, int perPartition) {
         if (transactional) {
             producer.beginTransaction();
@@ -119,7 +122,7 @@ final class Application implements AutoCloseable {
     }
 
     /**
-     * Requires that what was acknowledged to this application is in a topic: each once, at its offset, and nothing else of it.
+     * Requires that a topic contains each acknowledged record of this application once, at its offset, and none of its other records.
      *
      * @param found offsets by value, as a consumer saw them
      */

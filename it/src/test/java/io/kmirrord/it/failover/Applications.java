@@ -20,9 +20,9 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Applications of the destination with every kind of producer. The elder ones were there before the mirror, and have
- * producer ids which the source gave out too: where mirrored batches are not forgotten, their first record is taken for a
- * repetition (hazards.md#producer-id-collision). Not thread-safe.
+ * Applications on the destination with every kind of producer. The older ones predate the mirror, and have producer ids that the source
+ * also assigned. Unless the producer state of mirrored batches is cleared, their first record is treated as a duplicate
+ * (hazards.md#producer-id-collision). Not thread-safe.
  */
 final class Applications implements AutoCloseable {
     private static final int MOST_ELDERS = 60;
@@ -37,7 +37,7 @@ final class Applications implements AutoCloseable {
     }
 
     /**
-     * Starts the elder applications, until one of each kind has a producer id that the source gave out.
+     * Starts the older applications, until one of each kind has a producer id that the source assigned.
      *
      * @param taken producer ids of the source
      */
@@ -80,7 +80,7 @@ final class Applications implements AutoCloseable {
                 .activeProducers();
     }
 
-    /** Lets the elder applications write, then younger ones of each kind, then elder ones that were started again. */
+    /** Writes with the older applications, then with new ones of each kind, then with restarted older ones. */
     void write(String topic, int partitions, String round) {
         elders.forEach(elder -> elder.write(topic, partitions, PER_PARTITION));
         List<Application> younger = new ArrayList<>(List.of(
@@ -93,7 +93,7 @@ final class Applications implements AutoCloseable {
         younger.forEach(application -> application.write(topic, partitions, PER_PARTITION));
     }
 
-    /** Requires that a topic holds what was acknowledged to each application, once, for consumers of committed records. */
+    /** Requires that a {@code read_committed} consumer finds each application's acknowledged records in a topic exactly once. */
     void requireIn(String topic, int partitions) {
         Map<String, Map<TopicPartition, Long>> found = new HashMap<>();
         try (ClusterReader reader = new ClusterReader("destination", cluster.bootstrapServers())) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A failover needs no daemon but those of its partitions' leaders; each node is a controller too. */
+/** A failover needs only the daemons of its partitions' leaders. Each node is also a controller. */
 @Tag("failover")
 class DeadDaemonIT {
     private static final int PARTITIONS = 6;

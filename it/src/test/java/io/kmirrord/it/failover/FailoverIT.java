@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Failover with a source that is dead, under load, and whatever else may be wrong at that moment. */
+/** Failovers with a dead source, under load, and with other faults at the same time. */
 @Tag("failover")
 class FailoverIT {
     private static final String MIRROR = MirrorFixture.MIRROR;
@@ -45,7 +45,7 @@ class FailoverIT {
 
     @Test
     @Tag("invariant")
-    void theSourceDiesUnderLoadAndApplicationsGoOn() throws Exception {
+    void theSourceDiesUnderLoadAndApplicationsContinue() throws Exception {
         try (MirroredLoad load = scene.load("orders", 24)) {
             long from = System.nanoTime();
             load.killSource();
@@ -59,7 +59,7 @@ class FailoverIT {
 
     @Test
     @DisplayName("Dead daemon: a daemon is dead for good, and its broker leads after the stop")
-    void aDaemonIsDeadForGood() throws Exception {
+    void aDaemonIsPermanentlyDead() throws Exception {
         TopicPartition first = new TopicPartition("orphan", 0);
         try (MirroredLoad load = scene.load("orphan", FEW)) {
             int broker = scene.fixture().destinationLeader(first).id();
@@ -153,7 +153,7 @@ class FailoverIT {
     }
 
     @Test
-    void whateverStateItIsIn() throws Exception {
+    void aStopSucceedsFromEveryState() throws Exception {
         MirrorFixture fixture = scene.fixture();
         List<String> topics = List.of("was-paused", "was-failed", "was-empty", "was-begun");
         for (String topic : topics) {
@@ -190,7 +190,7 @@ class FailoverIT {
 
     @Test
     @DisplayName("leaders move, replicas are rebuilt from nothing and moved to another disk, every broker is killed")
-    void whateverHappensAfterTheStop() throws Exception {
+    void aStoppedTopicStaysUsableThroughLaterEvents() throws Exception {
         try (MirroredLoad load = scene.load("after", FEW)) {
             load.killSource();
             scene.failover("after");

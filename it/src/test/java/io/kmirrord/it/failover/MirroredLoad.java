@@ -35,9 +35,9 @@ final class MirroredLoad implements AutoCloseable {
     }
 
     /**
-     * Creates the topic, starts to write and to mirror, and waits until each partition has an open transaction here.
+     * Creates the topic, starts writing and mirroring, and waits until each partition has an open transaction on the destination.
      *
-     * @param producers of the source, with low ids; each writes to all partitions
+     * @param producers the source's producers, with low ids; each writes to all partitions
      */
     static MirroredLoad start(MirrorFixture fixture, List<Application> producers, String topic, int partitions)
             throws Exception {
@@ -71,20 +71,20 @@ final class MirroredLoad implements AutoCloseable {
                 .isTrue();
     }
 
-    /** SIGKILL to every node of the source. */
+    /** Sends SIGKILL to every node of the source. */
     void killSource() {
         fixture.source().nodes().forEach(KafkaNode::kill);
     }
 
     /**
-     * Requires what a stop promises: no transaction is open, committed records can be read to the end, and every kind of
-     * application writes without an error, each record once.
+     * Requires the guarantees of a stop: no transaction is open, committed records can be read to the end, and every kind of application
+     * writes without an error, each record once.
      */
     void requireOurs(Applications applications) throws Exception {
         requireOurs(applications, topic);
     }
 
-    /** As {@link #requireOurs(Applications)}, once more after something happened. */
+    /** As {@link #requireOurs(Applications)}, repeated after a later event. */
     void requireOurs(Applications applications, String round) throws Exception {
         Admin admin = fixture.destinationOffsets().admin();
         for (TopicPartition partition : all()) {
@@ -103,7 +103,7 @@ final class MirroredLoad implements AutoCloseable {
         return fixture.destinationOffsets().everyTransactionHasItsMarker(List.of(topic));
     }
 
-    /** Ends the loads, for which the source is started again if it does not run. */
+    /** Ends the loads. Restarts the source for this if it is not running. */
     @Override
     public void close() {
         fixture.source().nodes().stream().filter(node -> !node.isAlive()).forEach(KafkaNode::start);

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * One broker of four is left: some partitions of every topic have no leader, the state topic's and those of the transaction
- * coordinators among them.
+ * One broker of four is left, so some partitions of every topic have no leader, including those of the state topic and the transaction
+ * coordinators.
  */
 @Tag("failover")
 class OneBrokerLeftIT {
@@ -82,7 +82,7 @@ class OneBrokerLeftIT {
                 .join();
     }
 
-    /** Partitions of a topic with a leader, or without. */
+    /** Returns the partitions of a topic that have a leader, or those that have none. */
     private static Set<Integer> partitions(String topic, boolean led) {
         return fixture.destinationOffsets().leaders(List.of(topic)).entrySet().stream()
                 .filter(entry -> entry.getValue() >= 0 == led)
@@ -98,7 +98,7 @@ class OneBrokerLeftIT {
     }
 
     @Test
-    void whatHasALeaderStopsAndNoPartitionStaysWithoutOneOnceTheBrokersAreBack() {
+    void partitionsWithALeaderStopAndAllHaveALeaderOnceTheBrokersReturn() {
         TopicPartition ofTheMirror = new TopicPartition(STATE, StatePartitions.of(MIRROR));
         KafkaNode left = fixture.destination()
                 .node(new Leaders(fixture.destinationOffsets().admin())
@@ -134,7 +134,7 @@ class OneBrokerLeftIT {
         fixture.mirrors().awaitState(MIRROR, "orders", PARTITIONS, StateName.STOPPED, SOON);
     }
 
-    /** Daemons whose heartbeats have a partition to go to go on writing them, whatever became of their transactions. */
+    /** Daemons whose heartbeat partition is available keep writing heartbeats, regardless of the outcome of their transactions. */
     private static void requireHeartbeats() {
         Set<Integer> led = partitions(STATE, true);
         Map<Integer, RecordValue.Heartbeat> before = heartbeats();

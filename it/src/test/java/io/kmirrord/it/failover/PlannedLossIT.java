@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The loss that {@code plan failover} tells, beside the records that were really lost with a source that died under load. */
+/** Compares the loss that {@code plan failover} reports with the records that were actually lost when the source died under load. */
 @Tag("invariant")
 class PlannedLossIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -50,7 +50,7 @@ class PlannedLossIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    void thePlanNamesWhatIsLostAsFarAsAnybodyHereKnows() throws Exception {
+    void thePlanReportsTheLossAsFarAsTheDestinationKnowsIt() throws Exception {
         MirrorFixture fixture = MirrorFixture.start(
                 CLUSTERS,
                 KafkaCluster.builder().brokers(1),
@@ -63,7 +63,7 @@ class PlannedLossIT {
         fixture.startTopics(List.of(ORDERS.topic()));
         fixture.awaitMirrored(List.of(ORDERS.topic()));
 
-        // The copy is slower than the producers, as on a busy line, so that something is lost.
+        // Replication is slower than the producers, as on a congested link, so that some records are lost.
         answer(source.admin()
                 .alterClientQuotas(List.of(new ClientQuotaAlteration(
                         new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "kmirrord-" + MIRROR)),

@@ -26,7 +26,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.TopicPartitionReplica;
 
-/** Replicas of the destination, taken away, built anew and moved. Stateless. */
+/** Removes, rebuilds and moves replicas of the destination. Stateless. */
 record Replicas(MirrorFixture fixture) {
     private static final Duration SOON = Duration.ofMinutes(2);
 
@@ -34,7 +34,7 @@ record Replicas(MirrorFixture fixture) {
         return fixture.destinationOffsets().admin();
     }
 
-    /** Whether all replicas of topics are in sync. */
+    /** Returns whether all replicas of the topics are in sync. */
     boolean inSync(Collection<String> topics) {
         return describe(topics).values().stream()
                 .flatMap(topic -> topic.partitions().stream())
@@ -52,7 +52,7 @@ record Replicas(MirrorFixture fixture) {
                         .join());
     }
 
-    /** Takes the last replica of each partition away and gives it back, empty; then that one leads. */
+    /** Removes the last replica of each partition, adds it again empty, and then makes it the leader. */
     void rebuild(List<TopicPartition> partitions) throws Exception {
         Map<TopicPartition, List<Integer>> all = new HashMap<>();
         for (TopicPartition partition : partitions) {

@@ -30,9 +30,9 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * A source of one broker, and a destination of three brokers with two disks each and a controller apart. Not thread-safe.
+ * A source of one broker, and a destination of three brokers with two disks each and a dedicated controller. Not thread-safe.
  *
- * @param producers of the source, whose ids applications of the destination have too
+ * @param producers the source's producers, whose ids are also used by applications on the destination
  */
 record Scene(MirrorFixture fixture, Applications applications, List<Application> producers) {
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -87,7 +87,7 @@ record Scene(MirrorFixture fixture, Applications applications, List<Application>
         return fixture.destination().controllers().get(0);
     }
 
-    /** Runs mirrorctl at the destination, which must end with an exit code. */
+    /** Runs mirrorctl on the destination, and requires the given exit code. */
     Console mirrorctl(int exitCode, String... arguments) {
         Console console = Console.at(fixture.destination(), arguments);
         assertThat(console.exitCode())
@@ -139,7 +139,7 @@ record Scene(MirrorFixture fixture, Applications applications, List<Application>
         producer.close(Duration.ZERO);
     }
 
-    /** SIGKILL to a daemon amid a transaction and to all brokers but one; waits until that one leads everything it has. */
+    /** Sends SIGKILL to a daemon during a transaction and to all brokers but one; waits until that broker leads all its partitions. */
     void killAllBrokersBut(KafkaNode left, String topic, int partitions) throws Exception {
         assertThat(Poll.until(SOON, () -> replicas().inSync(List.of(topic, "__mirror_state", "__transaction_state"))))
                 .isTrue();

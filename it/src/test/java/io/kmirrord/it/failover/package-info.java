@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The promise of a stop: with or without the source, applications go on at the destination, and nothing is lost or twice. */
+/** The guarantee of a stop: with or without the source, applications continue on the destination, and no record is lost or duplicated. */
 @NullMarked
 package io.kmirrord.it.failover;
 

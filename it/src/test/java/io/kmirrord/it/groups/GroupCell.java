@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Locale;
 import org.apache.kafka.common.TopicPartition;
 
-/** A group in a state of its own at the destination, and a topic in one. Each pair has a group of its own. */
+/** A combination of a group state and a topic state on the destination. Each combination has its own group. */
 record GroupCell(InTopic in, IsGroup is) {
 
-    /** Changes to a topic before the source's groups move on. */
+    /** The changes to a topic before the source's groups advance. */
     enum InTopic {
         MIRRORING,
         PAUSED,
         STOPPED,
         FAILED,
-        /** On both sides and not of the mirror. */
+        /** The topic exists on both clusters, and does not belong to the mirror. */
         LOCAL;
 
         String topic() {
@@ -31,20 +31,20 @@ record GroupCell(InTopic in, IsGroup is) {
         }
     }
 
-    /** State of a group at the destination before the source's moves on. */
+    /** The state of a group on the destination before the source's group advances. */
     enum IsGroup {
         ABSENT,
-        /** Was brought in by the sync; in a local topic nothing is. */
+        /** The sync created the group's offset. Nothing is synced for a local topic. */
         SYNCED,
         BY_HAND,
         CLASSIC_MEMBER,
         CONSUMER_MEMBER,
         SHARE,
-        /** Was there, and was deleted. */
+        /** The group existed, and was deleted. */
         DELETED
     }
 
-    /** All of some states. */
+    /** Returns all combinations with these group states. */
     static List<GroupCell> all(IsGroup... states) {
         return Arrays.stream(states)
                 .flatMap(state -> Arrays.stream(InTopic.values()).map(topic -> new GroupCell(topic, state)))

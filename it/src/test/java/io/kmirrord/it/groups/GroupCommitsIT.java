@@ -79,7 +79,7 @@ class GroupCommitsIT {
         return commits;
     }
 
-    /** The marker of a transaction is written after its producer has been answered. */
+    /** A transaction's marker is written after its producer has received the response. */
     private static void awaitCommitted(String group, long offset) {
         assertThat(Poll.until(Duration.ofSeconds(30), () -> places.offset(group, PARTITION) == offset))
                 .as(() -> group + " is at " + places.of(group, PARTITION) + ", not at " + offset)
@@ -110,7 +110,7 @@ class GroupCommitsIT {
     }
 
     @Test
-    void groupsWithMembersRefuseAndTheOthersOfTheSameRoundDoNot() {
+    void groupsWithMembersRejectTheCommitAndOthersInTheRoundAcceptIt() {
         ProducerCommits commits = commits("members");
         commits.begin().join();
         try (KafkaConsumer<byte[], byte[]> classic = places.consumer("g-classic", "auto.offset.reset", "earliest");
@@ -150,7 +150,7 @@ class GroupCommitsIT {
     }
 
     @Test
-    void whatAConsumerHasToReadIsAskedForOfMoreGroupsThanFitIntoOneTransaction() {
+    void offsetsAreCommittedAndReadForMoreGroupsThanFitIntoOneTransaction() {
         ProducerCommits commits = commits("many");
         commits.begin().join();
         for (int count : List.of(1_000, 10_000)) {
@@ -178,7 +178,7 @@ class GroupCommitsIT {
     }
 
     @Test
-    void offsetsThatTheBrokerDoesNotAcceptKeepNoOthersFromBeingCommitted() {
+    void offsetsThatTheBrokerRejectsDoNotBlockOtherCommits() {
         Records.create(cluster, "u", 1, 1);
         TopicPartition other = new TopicPartition("u", 0);
         OffsetAndMetadata sound = new OffsetAndMetadata(10);

@@ -35,16 +35,16 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A group whose source dies under load goes on at the destination: nothing is skipped, and little is read again. */
+/** A group whose source dies under load continues on the destination: it skips no record, and rereads few. */
 @Tag("sync")
 class GroupFailoverIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final Duration POLL = Duration.ofMillis(100);
-    /** Long enough for a group to get on at the source between two rounds. */
+    /** Long enough for a group to advance on the source between two rounds. */
     private static final Map<String, String> SELDOM = Map.of("groups.sync.interval.ms", "2000");
-    /** Written at the destination after the failover, so that there is something to read in any case. */
+    /** The records written on the destination after the failover, so that there is always something to read. */
     private static final int LOCAL = 10;
-    /** What an answer that a stopped daemon has in its sockets may hold, and more. */
+    /** More records than a response in the sockets of a stopped daemon can contain. */
     private static final int UNDER_WAY = 2_000;
 
     @RegisterExtension
@@ -55,11 +55,11 @@ class GroupFailoverIT {
     private static Places here;
 
     /**
-     * A group when its source dies.
+     * The state of a group when its source dies.
      *
-     * @param read hashes of what it has read there, by offset
-     * @param synced where it was at the destination before it read on
-     * @param committed where it is at the source
+     * @param read the hashes of the records that it read on the source, by offset
+     * @param synced its offset on the destination before it read further
+     * @param committed its offset on the source
      */
     private record AtTheSource(SortedMap<Long, Integer> read, long synced, long committed) {}
 
@@ -79,7 +79,7 @@ class GroupFailoverIT {
         "behind, 0, read_uncommitted, true",
         "transactional-behind, 20, read_committed, true"
     })
-    void theGroupGoesOnHere(String topic, int perTransaction, String isolation, boolean behind) {
+    void theGroupContinuesOnTheDestination(String topic, int perTransaction, String isolation, boolean behind) {
         TopicPartition partition = new TopicPartition(topic, 0);
         Records.create(fixture.source(), topic, 1, 1);
         fixture.startTopics(List.of(topic));
@@ -91,13 +91,13 @@ class GroupFailoverIT {
                 failover(topic);
                 requireGoesOn(partition, isolation, behind, before);
             } finally {
-                // The load ends only with its answers.
+                // The load ends only after its requests have received responses.
                 fixture.source().startAll();
             }
         }
     }
 
-    /** @param behind the copy ends before what the group has read */
+    /** @param behind whether the mirror partition ends before the records that the group has read */
     private static AtTheSource readAndKill(TopicPartition partition, String isolation, boolean behind) {
         SortedMap<Long, Integer> read = new TreeMap<>();
         long[] synced = {-1};
@@ -129,7 +129,7 @@ class GroupFailoverIT {
         }
     }
 
-    /** Returns an offset that the copy does not come to: one answer of the source may be under way. */
+    /** Returns an offset that replication does not reach, allowing for one in-flight response from the source. */
     private static long pause(DaemonProcess daemon, TopicPartition partition) {
         daemon.pause();
         return fixture.destinationOffsets().require(partition).highWatermark() + UNDER_WAY;
@@ -171,7 +171,7 @@ class GroupFailoverIT {
                     .forEach(record -> readable.put(record.offset(), Arrays.hashCode(record.value())));
         }
         if (isolation.equals("read_uncommitted")) {
-            // Nothing lies between the records of the source, so that none is missing.
+            // The source's records have consecutive offsets, so this shows that none is missing.
             assertThat(readable.headMap(copied)).hasSize((int) copied);
         }
         assertThat(readable.tailMap(copied)).hasSize(LOCAL);

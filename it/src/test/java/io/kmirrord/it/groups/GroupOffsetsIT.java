@@ -41,7 +41,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Consumers find at the destination the place that they had at the source. */
+/** Consumers find the same committed offsets on the destination as on the source. */
 @Tag("sync")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GroupOffsetsIT {
@@ -89,7 +89,7 @@ class GroupOffsetsIT {
 
     @Test
     @Tag("invariant")
-    void groupsAtEveryPlaceOfTheLogAreExact() {
+    void groupsAtEveryPositionInTheLogAreExact() {
         placesAreExact(fixture, there);
     }
 
@@ -99,7 +99,7 @@ class GroupOffsetsIT {
 
     @ParameterizedTest
     @MethodSource("oldSources")
-    void groupsOfOldSourcesAreExactAndUnderLoadNeverBeyondTheCopy(KafkaVersion version) {
+    void groupsOfOldSourcesAreExactAndNeverPassTheMirroredEndUnderLoad(KafkaVersion version) {
         KafkaCluster source =
                 CLUSTERS.start("source-" + version, KafkaCluster.builder().version(version));
         MirrorFixture old = MirrorFixture.between(CLUSTERS, "from-" + version, source, fixture.site(), OFTEN);
@@ -155,16 +155,16 @@ class GroupOffsetsIT {
     }
 
     @Test
-    void underLoadAGroupIsNeverBeyondTheCopyAndGoesOnHereWithoutALoss() {
+    void underLoadAGroupNeverPassesTheMirroredEndAndContinuesWithoutLoss() {
         neverBeyondTheCopy(fixture, there);
     }
 
     @Test
-    void aCopyThatStandsStillHoldsItsGroupsAtItsEnd() {
+    void aStalledMirrorPartitionHoldsItsGroupsAtItsEnd() {
         heldAtTheEndOfTheCopy(fixture, there);
     }
 
-    /** The daemon that copies is stopped, and not the one that commits: where the copy ends is known for certain. */
+    /** Stops the daemon that replicates, but not the one that commits, so the end of the mirror partition is known exactly. */
     private static void heldAtTheEndOfTheCopy(MirrorFixture from, Places source) {
         String topic = "held-" + from.mirror();
         TopicPartition partition = first(topic);
@@ -199,7 +199,7 @@ class GroupOffsetsIT {
         assertThat(here.of(topic, partition)).isEqualTo(source.of(topic, partition));
     }
 
-    /** Moves the leader of a partition to another broker than the one whose daemon coordinates the mirror. */
+    /** Moves the leader of a partition to a broker other than the one whose daemon coordinates the mirror. */
     private static int awayFromTheOwner(MirrorFixture from, TopicPartition partition) {
         Leaders leaders = new Leaders(fixture.destinationOffsets().admin());
         int owner =
@@ -210,7 +210,7 @@ class GroupOffsetsIT {
         return owner;
     }
 
-    /** Makes a round that begins now, and waits until it has ended. */
+    /** Starts a new sync round, and waits until it has ended. */
     private static void sync(MirrorFixture from) {
         Console done = Console.at(from.destination(), "sync", from.mirror(), "--timeout", "60s");
         assertThat(done.exitCode())
@@ -229,7 +229,7 @@ class GroupOffsetsIT {
                 KafkaConsumer<byte[], byte[]> consumer = source.consumer(group)) {
             consumer.subscribe(List.of(topic));
             long[] seen = {0, 0};
-            // As long as it takes to see it move often: a slow machine makes fewer rounds, not wrong ones.
+            // Waits until the offset has moved often enough: a slow machine runs fewer rounds, but not wrong ones.
             boolean moved = Poll.until(SOON, () -> {
                 consumer.poll(Duration.ofMillis(100));
                 consumer.commitSync();
@@ -263,20 +263,20 @@ class GroupOffsetsIT {
                         return firstRead[0] >= 0;
                     }))
                     .isTrue();
-            // At the end of the mirrored records lies the mark of the stop.
+            // The mark of the stop follows the mirrored records.
             assertThat(firstRead[0]).isBetween(place, place + 1);
         }
     }
 
     @Test
     @Tag("invariant")
-    void aGroupThatIsBroughtIntoTheLogHasNoEpoch() {
+    void aGroupThatIsClampedToTheLogHasNoEpoch() {
         TopicPartition partition = first("brought");
         mirrored("brought");
         there.commit("beyond", partition, new OffsetAndMetadata(5 * RECORDS, Optional.of(0), "note"));
         awaitOffset("beyond", partition, RECORDS);
-        // Brokers tell the epoch of their own leadership, of which this log has no batch: it would hide a cut from
-        // readers.
+        // Brokers report their own leader epoch, for which this log has no batch. That epoch would hide a truncation
+        // from consumers.
         int told = fixture.destinationOffsets().leaderEpoch(partition);
         assertThat(told).isGreaterThan(fixture.sourceOffsets().leaderEpoch(partition));
         assertThat(here.of("beyond", partition)).isEqualTo(new OffsetAndMetadata(RECORDS));
@@ -288,10 +288,10 @@ class GroupOffsetsIT {
     }
 
     @Test
-    void aGroupThatCannotBeCommittedHereKeepsNoOtherBehind() {
+    void aGroupThatCannotBeCommittedDoesNotBlockOthers() {
         TopicPartition partition = first("odd-neighbour");
         mirrored("odd-neighbour");
-        // Such as a tool leaves behind that was given no group: no transaction can commit for it.
+        // A tool that was run without a group leaves such an offset. No transaction can commit for this group.
         there.commit("", partition, 5);
         for (int at : List.of(10, 20)) {
             there.commit("sound", partition, at);
@@ -307,7 +307,7 @@ class GroupOffsetsIT {
     }
 
     @Test
-    void whatIsNotTheMirrorsIsLeftAloneAndListed() {
+    void offsetsOutsideTheMirrorAreUntouchedAndListed() {
         TopicPartition live = first("mixed-live");
         TopicPartition paused = first("mixed-paused");
         TopicPartition stopped = first("mixed-stopped");
@@ -348,7 +348,7 @@ class GroupOffsetsIT {
                     .as(fixture::notSynced)
                     .isTrue();
             assertThat(here.offset("used", live)).isEqualTo(theirs);
-            // What is published is some seconds old.
+            // The published status is some seconds old.
             assertThat(Poll.until(
                             SOON, () -> Metrics.sum(fixture.daemons().byNode().values(), ACTIVE) == 2))
                     .as(() -> ACTIVE + " of " + fixture.notSynced())
@@ -363,7 +363,7 @@ class GroupOffsetsIT {
     @Test
     @Order(Integer.MAX_VALUE)
     @DisplayName("Stale group offsets: a daemon that slept while its topics were stopped moves no group when it wakes")
-    void aDaemonThatSleptMovesNoGroup() {
+    void aDaemonThatWasSuspendedMovesNoGroup() {
         TopicPartition partition = first("asleep");
         TopicPartition other = first("awake");
         mirrored("asleep");
@@ -382,7 +382,7 @@ class GroupOffsetsIT {
             } finally {
                 daemon.resume();
             }
-            // The coordinator has made a round by then.
+            // The coordinator has run a round by then.
             there.commit("sleeper", other, at);
             awaitOffset("sleeper", other, at);
             assertThat(here.offset("sleeper", partition)).isEqualTo(50);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Brokers forget offsets some time after the last commit, here after a minute: those of a mirror last until its failover. */
+/** Brokers expire offsets some time after the last commit, in this test after a minute. A mirror's offsets last until its failover. */
 @Tag("sync")
 class GroupRetentionIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -31,7 +31,7 @@ class GroupRetentionIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    void aGroupOfAnIdleTopicHasItsPlaceAfterAnOutageThatIsLongerThanOffsetsLast() {
+    void anIdleGroupKeepsItsOffsetThroughAnOutageLongerThanOffsetRetention() {
         MirrorFixture fixture = MirrorFixture.start(
                 CLUSTERS,
                 Sites.oneBroker(),
@@ -40,7 +40,7 @@ class GroupRetentionIT {
                         .property("offsets.retention.minutes", "1")
                         .property("offsets.retention.check.interval.ms", "500"),
                 List.of(),
-                // A question to a dead source must not take as long as offsets last here.
+                // A request to a dead source must take less time than the destination's offset retention.
                 Map.of(
                         "groups.sync.interval.ms", "300",
                         "groups.exclude", "forgotten",
@@ -59,7 +59,8 @@ class GroupRetentionIT {
                 .isTrue();
         source.brokers().forEach(KafkaNode::kill);
 
-        // Later than the last commit that the source can have caused: once this one is forgotten, that one would be.
+        // This commit is later than the last one that the source can have caused, so once it has expired, the earlier
+        // one would have too.
         here.commit("forgotten", PARTITION, 5);
         assertThat(Poll.until(FORGOTTEN, () -> here.offset("forgotten", PARTITION) < 0))
                 .isTrue();

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every state that a group can have at the destination, in every state of a topic; and a group that is used on both sides. */
+/** Tests every group state on the destination with every topic state, and a group that is used on both clusters. */
 @Tag("sync")
 class GroupStatesIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -56,13 +56,13 @@ class GroupStatesIT {
     static final Clusters CLUSTERS = new Clusters();
 
     private static MirrorFixture fixture;
-    /** With figures of its own, for the group that is used on both sides. */
+    /** A mirror with its own counters, for the group that is used on both clusters. */
     private static MirrorFixture both;
 
     private static Places there;
     private static Places here;
     private static ShareGroups shares;
-    /** After a round that began when the source's groups had moved on. */
+    /** The report after a round that started when the source's groups had advanced. */
     private static String told = "";
 
     @BeforeAll
@@ -148,7 +148,7 @@ class GroupStatesIT {
         answer(here.admin().deleteConsumerGroups(deleted).all());
     }
 
-    /** Returns a member of a group here that has a partition, and has committed. */
+    /** Returns a member of a group on the destination that is assigned a partition and has committed. */
     private static KafkaConsumer<byte[], byte[]> member(String group, TopicPartition partition, String protocol) {
         KafkaConsumer<byte[], byte[]> member =
                 here.consumer(group, "auto.offset.reset", "earliest", "group.protocol", protocol);
@@ -169,7 +169,7 @@ class GroupStatesIT {
         told = fixture.notSynced();
     }
 
-    /** Makes a round that begins now, and waits until it has ended. */
+    /** Starts a new sync round, and waits until it has ended. */
     private static void sync(MirrorFixture mirror) {
         Console done = Console.at(mirror.destination(), "sync", mirror.mirror(), "--timeout", "60s");
         assertThat(done.exitCode())
@@ -270,7 +270,7 @@ class GroupStatesIT {
     }
 
     @Test
-    void aGroupThatIsUsedOnBothSidesStaysWhereItIs() {
+    void aGroupThatIsUsedOnBothClustersIsNotMoved() {
         TopicPartition mirrored = new TopicPartition("both-mirrored", 0);
         TopicPartition local = new TopicPartition("both-local", 0);
         makeTopic(source(), mirrored.topic());
@@ -298,7 +298,7 @@ class GroupStatesIT {
         }
         assertThat(commitsLogEnd()).isEqualTo(written);
         try (KafkaConsumer<byte[], byte[]> member = member(BOTH, local, "classic")) {
-            // Back, which is followed too.
+            // A move backwards is synced too.
             there.commit(BOTH, mirrored, SYNCED);
             awaitActive(true);
             assertThat(committed()).isEqualTo(1);
@@ -312,14 +312,14 @@ class GroupStatesIT {
         assertThat(there.all(BOTH)).containsOnlyKeys(mirrored);
     }
 
-    /** Waits until the group is reported as skipped for its members, or is not any more. */
+    /** Waits until the group is reported as skipped because it has members, or until that report ends. */
     private static void awaitActive(boolean active) {
         assertThat(Poll.until(SOON, () -> both.notSynced().contains(Reason.active(BOTH)) == active))
                 .as(() -> both.notSynced() + "\n" + fixture.daemonLogs())
                 .isTrue();
     }
 
-    /** Waits until as many offsets were committed as that; what is published is some seconds old. */
+    /** Waits until this many offsets were committed. The published status is some seconds old. */
     private static void awaitCommitted(int offsets) {
         assertThat(Poll.until(SOON, () -> committed() == offsets))
                 .as(() -> committed() + " offsets were committed, not " + offsets)
@@ -331,7 +331,7 @@ class GroupStatesIT {
                 fixture.daemons().byNode().values(), "kmirrord_group_offsets_committed{mirror=\"" + BOTH + "\"}");
     }
 
-    /** Where the log of commits of the group ends. */
+    /** Returns the end offset of the log that stores the group's commits. */
     private static long commitsLogEnd() {
         int partitions = fixture.destinationOffsets().leaders(List.of(COMMITS)).size();
         TopicPartition own = new TopicPartition(COMMITS, Utils.abs(BOTH.hashCode()) % partitions);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Share groups begin at the destination where they had come to at the source (KIP-932). */
+/** Share groups start on the destination at the offset that they had reached on the source (KIP-932). */
 @Tag("push")
 class ShareGroupsIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -80,7 +80,7 @@ class ShareGroupsIT {
     }
 
     @Test
-    void aGroupGoesOnHereWithoutALossAndFollowsBothWays() {
+    void aGroupContinuesWithoutLossAndFollowsMovesInBothDirections() {
         TopicPartition partition = mirrored("shared");
         there.fromTheBeginning("g");
         try (KafkaShareConsumer<byte[], byte[]> consumer = there.consumer("g", "shared")) {
@@ -109,7 +109,7 @@ class ShareGroupsIT {
     }
 
     @Test
-    void aGroupThatIsUsedHereIsLeftAloneAndTold() {
+    void aGroupThatIsUsedOnTheDestinationIsSkippedAndReported() {
         TopicPartition partition = mirrored("used");
         there.set("u", partition, 200);
         awaitStart("u", partition, 200);

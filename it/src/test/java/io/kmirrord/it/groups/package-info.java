@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The promise to consumers: they go on at the destination where they were at the source. */
+/** The guarantee for consumers: they continue on the destination from their offsets on the source. */
 @NullMarked
 package io.kmirrord.it.groups;
 

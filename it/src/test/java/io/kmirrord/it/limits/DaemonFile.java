@@ -16,7 +16,7 @@ record DaemonFile(Path path, String text) {
         return new DaemonFile(path, Files.readString(path));
     }
 
-    /** Writes the file as it was first, and one more line. */
+    /** Writes the original file with one additional line. */
     void with(String line) throws IOException {
         Files.writeString(path, text + "\n" + line + "\n");
     }

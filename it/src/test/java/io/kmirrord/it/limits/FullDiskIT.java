@@ -153,7 +153,7 @@ final class FullDiskIT {
     }
 
     @Test
-    void aStopAndOpenPartitionsKnowNoFloor() {
+    void aStopAndOpenPartitionsIgnoreTheDiskFloor() {
         List<TopicPartition> followed = mirror("needed");
         configure(ConfigResource.Type.TOPIC, "needed", "min.insync.replicas", "3");
         volume.leaveFree(FLOOR + ROOM);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Changes the limits of a mirror and of its daemon while a topic is copied. */
+/** Changes the limits of a mirror and of its daemon while a topic is replicated. */
 @Tag("speed")
 class LimitsIT {
     private static final String TOPIC = "orders";
@@ -45,7 +45,7 @@ class LimitsIT {
                 * BATCH_BYTES;
     }
 
-    /** Waits until the copy goes on, and measures its speed. What was under way when a limit changed is no part of it. */
+    /** Waits until replication progresses, and measures its throughput. Data that was in flight when a limit changed is excluded. */
     private static double bytesPerSecond(MirrorFixture mirror) {
         long before = copied(mirror);
         assertThat(Poll.until(SOON, () -> copied(mirror) > before)).isTrue();
@@ -104,7 +104,7 @@ class LimitsIT {
     }
 
     @Test
-    void limitsCountAtOnceAndCostNoRecord() throws Exception {
+    void limitsApplyImmediatelyAndLoseNoRecord() throws Exception {
         KafkaCluster source =
                 CLUSTERS.start("limited-source", KafkaCluster.builder().brokers(1));
         Records.create(source, TOPIC, PARTITIONS, 1);

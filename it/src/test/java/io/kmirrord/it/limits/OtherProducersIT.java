@@ -28,9 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Times the records of a topic that is not mirrored on the destination's one broker: without a copy beside it, with one that yields to
+ * Measures the produce latency of a topic that is not mirrored on the destination's one broker: without a catch-up, with one that yields to
  * producers, and with one that does not. Prints the medians over all rounds; fails only if records are missing or differ.
- * {@code -Dlimits.rounds=}, {@code -Dlimits.seconds=} of each phase, {@code -Dlimits.records=} of 1,000 bytes in each catch-up.
+ * {@code -Dlimits.rounds=} sets the number of rounds, {@code -Dlimits.seconds=} the duration of each phase, and {@code -Dlimits.records=}
+ * the number of 1,000-byte records in each catch-up.
  */
 @Tag("speed")
 class OtherProducersIT {
@@ -94,7 +95,7 @@ class OtherProducersIT {
     private void measureCatchUp(Phase phase, MirrorFixture mirror, String topic, SteadyProducer producer) {
         CatchUpLimit.await(mirror, phase == Phase.YIELDING);
         mirror.startTopics(List.of(topic));
-        // Behind the work of the start itself.
+        // Waits until the work of the start itself is over.
         assertThat(Poll.until(COPIED, () -> copied(mirror, topic) > RECORDS / 50))
                 .isTrue();
         measure(phase, mirror, topic, producer);
@@ -121,7 +122,7 @@ class OtherProducersIT {
     }
 
     @Test
-    void copiesYieldToProducersOfTheirBroker() throws Exception {
+    void catchUpsYieldToProducersOfTheirBroker() throws Exception {
         MirrorFixture mirror =
                 MirrorFixture.start(CLUSTERS, LongLived.broker(512), LongLived.broker(512), List.of(), Map.of());
         KafkaCluster source = mirror.source();

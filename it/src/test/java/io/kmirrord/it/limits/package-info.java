@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Promise: copies leave the destination's other clients the speed that they have, and fetch no faster than an operator allows. */
+/**
+ * The guarantee that replication preserves the throughput of the destination's other clients, and fetches no faster than the operator
+ * allows.
+ */
 @NullMarked
 package io.kmirrord.it.limits;
 

@@ -211,7 +211,7 @@ final class ApiServersIT {
 
     @Test
     @Order(5)
-    void bothTeamsFailOverDespiteAFullQuotaAndFailedLogins() {
+    void bothTeamsFailOverDespiteAFullQuotaAndFailedAuthentications() {
         storeLongDefinitions(16);
         one.succeed(BANK, "PATCH mirrors/bank {'set':{'on.gap':'fail'}}");
         assertThat(two.send(BANK, "PATCH mirrors/bank {'set':{'on.gap':'continue'}}")

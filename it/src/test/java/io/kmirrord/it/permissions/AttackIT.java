@@ -59,8 +59,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * An application was given WRITE on the state topic by mistake, and controls the source too. It tries to take over the destination,
- * as a reviewer once did. Each step is refused, the log of the daemon or of the client says so, and an honest mirror goes on.
+ * An application was given WRITE on the state topic by mistake, and controls the source too. It tries to take over the destination. Each
+ * step is rejected, the log of the daemon or of the client says so, and a legitimate mirror continues.
  */
 @Tag("security")
 class AttackIT {
@@ -190,7 +190,7 @@ class AttackIT {
         return new RecordValue.Mirror(config, List.of(topics), List.of(), cluster, 1, false, 1);
     }
 
-    /** A mirror of a cluster of his own, which ALLOWs him everything. */
+    /** Defines a mirror of the attacker's own cluster, whose ACLs ALLOW the attacker everything. */
     private static void leadToAnotherSource() {
         forge(
                 new RecordKey.Mirror("own", 1, "op"),
@@ -203,7 +203,7 @@ class AttackIT {
         requireLogged("mirror own", "the source is named by its address", "does not allow");
     }
 
-    /** A topic that clients write here, and the ACLs of everything, through the profile that is there. */
+    /** Uses the existing profile to claim a topic that the destination's clients write to, and all ACLs. */
     private static void takeMoreThanTheProfileAllows() {
         forge(
                 new RecordKey.Mirror("greedy", 1, "op"),
@@ -218,7 +218,7 @@ class AttackIT {
         forge(
                 new RecordKey.AclSync("greedy", 1, "TOPIC", "LITERAL", SALARIES),
                 new RecordValue.AclSync(1, List.of(new Acl("User:ops", "*", "READ", "DENY")), 1, Map.of()));
-        // A round that begins after the claim has seen it.
+        // A round that starts after the claim has seen it.
         succeeds("sync", "greedy");
         assertThat(Poll.until(
                         SOON,
@@ -247,7 +247,7 @@ class AttackIT {
         }
     }
 
-    /** Records with which one right stopped every command and every daemon, or led out of the folder of salvages. */
+    /** Writes records with which this one permission used to halt every command and every daemon, or to escape the salvage directory. */
     private static void writeWhatNobodyCanRead() {
         String mirror = "{'type':'Mirror','v':1,'config':{},'includes':[],'excludes':[],'sourceClusterId':null,"
                 + "'sinceGeneration':1,'deleted':false,'atMs':1}";
@@ -280,7 +280,7 @@ class AttackIT {
     }
 
     @Test
-    void everyStepIsRefusedAndAnHonestMirrorGoesOn() throws IOException {
+    void everyStepIsRejectedAndALegitimateMirrorContinues() throws IOException {
         requireNoAccess();
         evictTheDaemon();
         leadToAnotherSource();

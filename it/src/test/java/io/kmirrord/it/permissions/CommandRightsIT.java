@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The rights of operators and viewers: one that is missing is named by {@code mirrorctl}, with its resource and the principal. */
+/** The permissions of operators and viewers: {@code mirrorctl} names a missing permission, with its resource and the principal. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("security")
 class CommandRightsIT {
@@ -71,7 +71,7 @@ class CommandRightsIT {
     @ParameterizedTest
     @MethodSource("rightsToCreate")
     @Order(1)
-    void theFirstCommandNamesTheRightToCreateItsTopics(AclBinding right) {
+    void theFirstCommandNamesThePermissionToCreateItsTopics(AclBinding right) {
         without(right, () -> {
             Console refused = create("west");
             assertThat(refused.exitCode()).as(refused.toString()).isNotEqualTo(ExitCode.OK);
@@ -82,7 +82,7 @@ class CommandRightsIT {
     @ParameterizedTest
     @MethodSource("otherRights")
     @Order(2)
-    void aRightThatIsMissingIsNamed(AclBinding right) {
+    void aMissingPermissionIsNamed(AclBinding right) {
         create("west");
         here.as(SecuredDestination.OPERATOR, "start", "west", "--topics", TOPIC);
         String user = right.entry().principal().substring("User:".length());

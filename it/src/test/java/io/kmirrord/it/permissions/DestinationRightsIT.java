@@ -40,8 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The rights of the security guide at the destination: with them and no others everything works, and one that is missing is named
- * with its resource and the principal.
+ * The security guide's permissions on the destination: they are sufficient, and a missing one is named with its resource and the principal.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("security")
@@ -71,7 +70,7 @@ class DestinationRightsIT {
         Records.write(source, TOPIC, 1, 100);
     }
 
-    /** Changes at the source whatever a mirror follows. */
+    /** Changes everything on the source that a mirror syncs or replicates. */
     private static void changeEverything() {
         changes++;
         topics.set(TOPIC, Map.of("max.message.bytes", String.valueOf(100_000 + changes)));
@@ -94,7 +93,7 @@ class DestinationRightsIT {
 
     @Test
     @Order(1)
-    void theRightsOfTheGuideAreEnough() {
+    void thePermissionsOfTheGuideAreSufficient() {
         succeeds(operator(
                 "create",
                 "west",
@@ -142,7 +141,7 @@ class DestinationRightsIT {
     @ParameterizedTest
     @MethodSource("rightsOfDaemons")
     @Order(2)
-    void aRightThatTheDaemonsLackIsNamed(AclBinding right) {
+    void aPermissionThatTheDaemonsLackIsNamed(AclBinding right) {
         AclBinding denied = new AclBinding(
                 right.pattern(),
                 new AccessControlEntry(
@@ -174,7 +173,7 @@ class DestinationRightsIT {
         }
     }
 
-    /** Whether one line names the right, its resource and the principal, and says what to do or what is needed. */
+    /** Returns whether one line names the permission, its resource and the principal, and says what to do or what is needed. */
     private static boolean named(AclBinding right) {
         String resource = right.pattern().resourceType() == ResourceType.CLUSTER
                 ? "cluster"
@@ -187,7 +186,7 @@ class DestinationRightsIT {
                 .anyMatch(line -> words.matcher(line).find());
     }
 
-    /** What an operator can see; without differences of ACLs, which name rights too. */
+    /** Returns the output that an operator can see, without ACL differences, which also name permissions. */
     private static String evidence() {
         return operator("sync", "west", "--timeout", "5s") + "\n" + operator("describe", "west", "--all") + "\n"
                 + operator("diff", "west", "--only", "configs,groups,quotas,users", "--timeout", "5s") + "\n"
@@ -196,7 +195,7 @@ class DestinationRightsIT {
 
     @Test
     @Order(3)
-    void everythingHealsOnceTheRightsAreBack() {
+    void everythingRecoversOnceThePermissionsAreRestored() {
         changeEverything();
         assertThat(Poll.until(SOON, () -> {
                     operator("sync", "west");

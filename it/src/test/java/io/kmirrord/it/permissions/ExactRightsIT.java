@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The rights of the guide's table are all that a mirror needs at its source: with them and no other everything is synced. */
+/** The permissions in the guide's table are all that a mirror needs on its source: with only these, everything is synced. */
 @Tag("security")
 class ExactRightsIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -59,7 +59,7 @@ class ExactRightsIT {
         SecuredSource.Listener listener = new SecuredSource.Listener();
         KafkaCluster cluster = CLUSTERS.start("source", listener.addTo(Sites.authorizedBroker()));
         if (Versions.DESTINATIONS.contains(cluster.version())) {
-            // It makes the state topic, and has no right to it later.
+            // This client creates the state topic, and has no permission on it later.
             Mirrors.open(cluster.bootstrapServers()).close();
         }
         SecuredSource source = CLUSTERS.manage(listener.lock(cluster));
@@ -125,7 +125,7 @@ class ExactRightsIT {
     }
 
     @Test
-    void theRightsOfTheTableAreEnough() {
+    void thePermissionsOfTheTableAreSufficient() {
         SecuredSource source = source();
         MirrorFixture fixture = MirrorFixture.start(
                 CLUSTERS,

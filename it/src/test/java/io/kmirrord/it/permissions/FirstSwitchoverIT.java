@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * West runs kmirrord, but its daemons were never granted anything. They cannot write a heartbeat, so mirrorctl cannot tell them from
+ * West runs kmirrord, but its daemons were never granted anything. They cannot write a heartbeat, so mirrorctl cannot distinguish them from
  * daemons that do not run: its remedy must lead to the cause.
  */
 @Tag("security")

@@ -45,8 +45,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Each row of the guide's table of rights at the source: taken away it is named, the rest goes on, and given back it heals
- * without anybody's help.
+ * Tests each row of the guide's table of permissions on the source. A revoked permission is named while everything else continues, and the
+ * mirror recovers automatically once it is granted again.
  */
 @Tag("security")
 class PermissionsIT {
@@ -97,7 +97,7 @@ class PermissionsIT {
         mirrored(PACER);
     }
 
-    /** Brokers of our own kind only are a destination of others, and have a state topic. */
+    /** Only brokers that kmirrord supports as a destination have a state topic. */
     private static boolean hasState(KafkaCluster source) {
         return Versions.DESTINATIONS.contains(source.version());
     }
@@ -109,7 +109,7 @@ class PermissionsIT {
         fixture.awaitMirrored(List.of(topic));
     }
 
-    /** A broker learns of a change of rights some time after it was agreed to. */
+    /** A broker applies a permission change some time after it was accepted. */
     private static void awaitRefused(Right right, String name, boolean refused) {
         assertThat(Poll.until(SOON, () -> right.isRefused(fixture.source().bootstrapServers(), name) == refused))
                 .as("%s of %s refused by the source's authorizer", right, name)
@@ -117,8 +117,8 @@ class PermissionsIT {
     }
 
     /**
-     * The partition itself reports a refused fetch, as soon as it fetches. The first round reports the others
-     * that begins after the change: one is made, and nothing is awaited after it.
+     * The partition itself reports a rejected fetch as soon as it fetches. The first round that starts after the change reports the other
+     * rejections, so this runs one round and does not wait afterwards.
      */
     private static void requireReported(MirrorFixture mirror, Right right, String name, boolean reported) {
         awaitRefused(right, name, reported);
@@ -155,12 +155,12 @@ class PermissionsIT {
 
     @ParameterizedTest
     @EnumSource(Right.class)
-    void aRightThatIsTakenAwayIsNamedAndHealsWhenItIsBack(Right right) {
+    void aRevokedPermissionIsNamedAndTheMirrorRecoversWhenItIsRestored(Right right) {
         assumeTrue(!right.isOfState() || hasState(fixture.source()), "the source has no state topic");
         String name = right.name().toLowerCase(Locale.ROOT).replace('_', '-');
         TopicPartition partition = new TopicPartition(name, 0);
         AclBinding denied = right.denied(name);
-        // The state topic of a source is read once for each mirror: by one that has not read it yet.
+        // Each mirror reads the source's state topic only once, so this needs a mirror that has not read it yet.
         MirrorFixture mirror = right.isOfState()
                 ? MirrorFixture.between(CLUSTERS, "of-" + name, fixture.source(), fixture.site(), Map.of())
                 : fixture;

@@ -21,7 +21,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** The rows of the guide's table of rights at the source. */
+/** The rows of the guide's table of permissions on the source. */
 enum Right {
     READ_TOPIC(AclOperation.READ, "its topics", "SOURCE_UNAUTHORIZED"),
     DESCRIBE_TOPIC(AclOperation.DESCRIBE, "its topics", "NO_TOPIC"),
@@ -32,7 +32,7 @@ enum Right {
     DESCRIBE_CONFIGS_STATE(
             AclOperation.DESCRIBE_CONFIGS, "`__mirror_state`, where the source has one", "POSITION_UNREADABLE");
 
-    /** Whom a source takes everyone for who comes by its plain listener. */
+    /** The principal of every client that connects to a source's plain listener. */
     static final String ANONYMOUS = "User:ANONYMOUS";
 
     static final String STATE = "__mirror_state";
@@ -48,19 +48,19 @@ enum Right {
         this.reported = reported;
     }
 
-    /** Whether it is a right on the state topic of the source. */
+    /** Returns whether this is a permission on the source's state topic. */
     boolean isOfState() {
         return this == READ_STATE || this == DESCRIBE_CONFIGS_STATE;
     }
 
-    /** Takes it away, for one topic and the group of the same name. */
+    /** Returns the ACL that denies the permission for one topic and the group of the same name. */
     AclBinding denied(String name) {
         return new AclBinding(
                 on(name, PatternType.LITERAL),
                 new AccessControlEntry(ANONYMOUS, "*", operation, AclPermissionType.DENY));
     }
 
-    /** Gives it, for all topics and groups whose names begin so. */
+    /** Returns the ACL that grants the permission for all topics and groups with this prefix. */
     AclBinding allowed(String prefix) {
         return new AclBinding(
                 on(prefix, PatternType.PREFIXED),
@@ -77,7 +77,7 @@ enum Right {
         };
     }
 
-    /** Asks a source for what needs the right, as a mirror does; whether it is refused. */
+    /** Sends the source a request that needs the permission, as a mirror does; returns whether it is rejected. */
     boolean isRefused(String bootstrap, String name) {
         if (this == READ_TOPIC || this == READ_STATE) {
             return isFetchRefused(bootstrap, this == READ_STATE ? STATE : name);

@@ -23,8 +23,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A destination of one broker where everybody logs in over TLS and has the rights of the security guide: a daemon, an operator, a
- * viewer and an application. Not thread-safe.
+ * A destination of one broker on which every user authenticates over TLS and has the permissions of the security guide: a daemon, an
+ * operator, a viewer and an application. Not thread-safe.
  */
 final class SecuredDestination {
     static final String DAEMONS = "kmirrord";
@@ -93,7 +93,7 @@ final class SecuredDestination {
         return cluster;
     }
 
-    /** As the super user sees and changes them. */
+    /** Returns the ACLs as the super user sees and changes them. */
     AclTable acls() {
         return acls;
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Rights at the source that a mirror needs, taken away one by one. */
+/** The permissions that a mirror needs on the source, revoked one at a time. */
 @NullMarked
 package io.kmirrord.it.permissions;
 

@@ -22,8 +22,8 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A topic that an idempotent and two transactional producers write to, and that is copied, while a test breaks things.
- * Not thread-safe.
+ * A topic that an idempotent and two transactional producers write to, and that is replicated, while a test injects faults. Not
+ * thread-safe.
  */
 final class Copy implements AutoCloseable {
     private static final Duration PROGRESS = Duration.ofMinutes(2);
@@ -48,7 +48,7 @@ final class Copy implements AutoCloseable {
     }
 
     /**
-     * Creates the topic at the source, starts to write, and waits until every partition is being copied.
+     * Creates the topic on the source, starts to write, and waits until every partition is being replicated.
      *
      * @param perPartition records per second that each partition gets at most, half of them in transactions
      */
@@ -71,7 +71,7 @@ final class Copy implements AutoCloseable {
         return copy;
     }
 
-    /** Partitions with a record at the destination. */
+    /** Returns the number of partitions with a record on the destination. */
     private long copied() {
         return fixture.destinationOffsets().of(List.of(topic)).values().stream()
                 .filter(offsets -> offsets.highWatermark() > 0)
@@ -83,8 +83,8 @@ final class Copy implements AutoCloseable {
     }
 
     /**
-     * Waits until a record that was written to a partition after this call is at the destination: how fast the machine is
-     * does not matter, only that something moves.
+     * Waits until a record that was written to a partition after this call is on the destination. This checks only for progress, regardless
+     * of the machine's speed.
      */
     void awaitProgress(int number) {
         TopicPartition partition = partition(number);
@@ -109,8 +109,8 @@ final class Copy implements AutoCloseable {
     }
 
     /**
-     * Ends the load and requires what a mirror promises: every replica of the destination holds the source's bytes and
-     * epoch cache, and each record is there once. Returns the number of records.
+     * Ends the load and requires the guarantee of a mirror: every replica of the destination has the source's bytes and epoch cache, and
+     * each record exactly once. Returns the number of records.
      */
     long requireEqual() {
         LoadResult written =

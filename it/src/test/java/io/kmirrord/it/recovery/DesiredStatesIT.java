@@ -50,11 +50,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Desired states hold: across restarts of everything, moves of the state topic, and daemons that stay away. */
+/** Desired states persist across restarts of all processes, moves of the state topic, and daemons that stay down. */
 @Tag("recovery")
 class DesiredStatesIT {
     private static final Duration SOON = Duration.ofSeconds(90);
-    /** By then a partition without an actor is reported. */
+    /** The time within which a partition that no daemon handles is reported. */
     private static final Duration NOTICED = Duration.ofSeconds(30);
 
     private static final int STATE_MOVES = 20;
@@ -95,7 +95,7 @@ class DesiredStatesIT {
 
     @ParameterizedTest(name = "{0} moves")
     @MethodSource("stateMoves")
-    void pausedAndStoppedStayWhateverMovesTheStateTopic(int moves) {
+    void pausedAndStoppedPersistThroughMovesOfTheStateTopic(int moves) {
         String paused = "paused-" + moves;
         String stopped = "stopped-" + moves;
         mirror(paused, 2);
@@ -133,7 +133,7 @@ class DesiredStatesIT {
     @Test
     @DisplayName(
             "Producer id collision: once a mirror started, no broker gives ids that its batches may carry, blocks from before included")
-    void everyBrokerGivesIdsOfTheClustersOwnRange() throws Exception {
+    void everyBrokerAssignsProducerIdsFromTheClustersOwnRange() throws Exception {
         long firstSlotEnds = 1L << ProducerIdRange.SLOT_BITS;
         assertThat(firstProducerIds.values())
                 .as("each holds a block of ids as low as the source's")
@@ -182,13 +182,13 @@ class DesiredStatesIT {
     }
 
     @Test
-    void everythingKilledAndStartedColdDaemonsFirstGoesOn() {
+    void mirroringContinuesAfterAColdStartWithTheDaemonsFirst() {
         mirror("cold", 3);
         fixture.daemons().byNode().values().forEach(DaemonProcess::kill);
         fixture.destination().nodes().forEach(KafkaNode::kill);
         Records.write(source, "cold", 3, 100);
         fixture.daemons().start();
-        // Side by side: no node is ready before the quorum is.
+        // Starts the nodes concurrently, because no node is ready before the quorum is.
         fixture.destination().nodes().forEach(KafkaNode::launch);
         fixture.destination().nodes().forEach(node -> node.awaitReady(SOON));
         fixture.awaitMirrored(List.of("cold"));
@@ -196,7 +196,7 @@ class DesiredStatesIT {
     }
 
     @Test
-    void partitionsThatTheSourceGetsAreGotHereToo() throws Exception {
+    void partitionsAddedOnTheSourceAreAddedOnTheDestination() throws Exception {
         mirror("growing", 1);
         try (var admin = source.admin()) {
             admin.createPartitions(Map.of("growing", NewPartitions.increaseTo(3)))
@@ -246,7 +246,7 @@ class DesiredStatesIT {
         return Metrics.sum(fixture.daemons().byNode().values(), series);
     }
 
-    /** What an operator is shown of the daemon beside a node. */
+    /** Returns the problem that an operator sees for a node's daemon. */
     private static String problem(int node) throws IOException {
         Console run = Console.at(fixture.destination(), "describe", MIRROR, "-o", "json");
         assertThat(run.exitCode()).as(run.err()).isZero();

@@ -11,7 +11,7 @@ import io.kmirrord.statetopic.StateTopic;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Remembers every FAILED that is written of a topic, also the ones that pass. Thread-safe. */
+/** Records every FAILED state that is written for a topic, including transient ones. Thread-safe. */
 final class FailureWatch implements StateTopic.Listener {
     private final String topic;
     private final List<Failure> failures = new ArrayList<>();
@@ -41,7 +41,7 @@ final class FailureWatch implements StateTopic.Listener {
 
     @Override
     public void health(Health health) {
-        // Brokers die here: that the view lags now and then is part of it.
+        // Brokers are killed in these tests, so the view is expected to lag occasionally.
     }
 
     /** The failures so far, oldest first. */
@@ -49,7 +49,7 @@ final class FailureWatch implements StateTopic.Listener {
         return List.copyOf(failures);
     }
 
-    /** Those of them that only an operator ends. */
+    /** Returns the failures that only an operator can clear. */
     List<Failure> lasting() {
         return seen().stream().filter(failure -> !failure.code().retryable()).toList();
     }

@@ -23,12 +23,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** SIGKILL of whatever comes up, again and again, under load: the desired state is reached in the end, and no byte differs. */
+/** Repeatedly sends SIGKILL to random processes under load: the desired state is eventually reached, and no byte differs. */
 @Tag("recovery")
 class KillLoopIT {
     private static final Duration SETTLED = Duration.ofMinutes(3);
     private static final int RECORDS_PER_SECOND_AND_PARTITION = 8;
-    /** Another order of deaths: {@code -Dkmirrord.kills.seed=N}. */
+    /** {@code -Dkmirrord.kills.seed=N} selects another order of kills. */
     private static final long SEED = Long.getLong("kmirrord.kills.seed", 20_261_201);
 
     @RegisterExtension
@@ -83,7 +83,8 @@ class KillLoopIT {
         int watched = random.nextInt(partitions);
         boolean stays = random.nextBoolean();
         if (stays) {
-            // Only where all replicas are in sync may one be away for long; else the partition waits for it, rightly.
+            // A replica may be offline for long only if all replicas are in sync; otherwise the partition correctly
+            // waits for it.
             Victims.awaitInSync(fixture.source());
             Victims.awaitInSync(fixture.destination());
         }

@@ -15,7 +15,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /** A source that runs an earlier release, with a topic whose RPO limit is 0: each acknowledgement proves a confirmation. */
 record LimitedSource(UpgradedSite source, UpgradedSite destination) {
-    /** Of the source profile and of the mirror. */
+    /** The name of the source profile and of the mirror. */
     static final String NAME = "south";
 
     private static final String TOPIC = "ledger";

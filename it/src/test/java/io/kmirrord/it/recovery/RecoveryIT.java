@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Kills and moves in the middle of a copy, on one pair of clusters: a source of 2 brokers, a destination of 3. */
+/** Kills and leader moves during replication, on one pair of clusters: a source of 2 brokers, a destination of 3. */
 @Tag("recovery")
 class RecoveryIT {
     private static final List<String> TOPICS =
@@ -57,7 +57,7 @@ class RecoveryIT {
         }
     }
 
-    /** A partition whose leader is another broker than that of partition 0. */
+    /** Returns a partition whose leader differs from that of partition 0. */
     private static int otherLed(Copy copy) {
         int dead = fixture.destinationLeader(copy.partition(0)).id();
         for (int partition = 1; partition < 3; partition++) {
@@ -95,7 +95,7 @@ class RecoveryIT {
 
     @Test
     @Tag("push")
-    void aDaemonThatSleptThroughALeaderChangeAppendsNothing() throws Exception {
+    void aDaemonThatWasSuspendedDuringALeaderChangeAppendsNothing() throws Exception {
         Leaders leaders = new Leaders(fixture.destinationOffsets().admin());
         try (Copy copy = Copy.start(fixture, "stop-daemon", 1)) {
             int before = fixture.destinationLeader(copy.partition(0)).id();
@@ -104,7 +104,8 @@ class RecoveryIT {
             try {
                 assertThat(leaders.moveOn(copy.partition(0))).isNotEqualTo(before);
                 copy.awaitProgress(0);
-                // Back at its broker, so that what it wakes up with meets a leader: with another epoch and another end.
+                // The leadership returns to the daemon's broker, so that the resumed daemon's append reaches a leader
+                // with another epoch and end offset.
                 leaders.moveTo(copy.partition(0), before);
             } finally {
                 sleeper.resume();

@@ -20,7 +20,7 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 
-/** Draws which process is killed next: each kind in every round, in random order, and a random one of its kind. */
+/** Selects the next process to kill: each kind once per round, in random order, and a random process of that kind. */
 final class Victims {
     private static final Duration SOON = Duration.ofMinutes(2);
 
@@ -28,7 +28,7 @@ final class Victims {
     enum Kind {
         DAEMON,
         DESTINATION_BROKER,
-        /** The active one, which is a broker too. */
+        /** The active controller, which is also a broker. */
         DESTINATION_CONTROLLER,
         SOURCE_BROKER,
         SOURCE_CONTROLLER
@@ -94,7 +94,7 @@ final class Victims {
         }
     }
 
-    /** Waits until every replica of every topic of a cluster is in sync: it survives the next death then. */
+    /** Waits until every replica of every topic of a cluster is in sync: the cluster then survives the next kill. */
     static void awaitInSync(KafkaCluster cluster) {
         try (Admin admin = cluster.admin()) {
             assertThat(Poll.until(SOON, () -> lagging(admin).isEmpty()))

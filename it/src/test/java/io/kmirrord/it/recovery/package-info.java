@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Whatever dies, stops or moves in the middle of a copy: the copy ends equal, each record once. */
+/**
+ * Whichever process dies, stops or moves during replication, the mirror topic ends up equal to the source, with each record exactly once.
+ */
 @NullMarked
 package io.kmirrord.it.recovery;
 

@@ -68,7 +68,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The stored data of each release opens whole: writing it again with this build reproduces every stored value. */
+/** The stored data of each release is read completely: writing it again with this build reproduces every stored value. */
 final class StoredFormatsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String FIRST = "888f127";

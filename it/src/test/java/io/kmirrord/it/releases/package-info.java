@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What earlier releases promised and stored, checked against this build without a broker. */
+/** The interfaces and stored data of earlier releases, checked against this build without a broker. */
 @NullMarked
 package io.kmirrord.it.releases;
 

@@ -246,7 +246,7 @@ final class DisasterRound implements AutoCloseable {
                         .daemons();
                 DaemonProcess daemon =
                         daemons.beside(1 + random.nextInt(daemons.byNode().size()));
-                // It strikes the other seeds too, so not every seed needs one.
+                // It affects the other seeds too, so not every seed needs one.
                 if (random.nextInt(3) == 0) {
                     synchronized (daemon) {
                         daemon.kill();

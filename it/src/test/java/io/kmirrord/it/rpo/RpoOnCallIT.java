@@ -41,7 +41,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The ways in which a limit closes a source, and their ends. Each test has its own mirror, with a topic of the same name. */
+/** The ways in which a limit closes a source, and how the source reopens. Each test has its own mirror, with a topic of the same name. */
 @Tag("rpo")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -97,7 +97,7 @@ final class RpoOnCallIT {
 
     @Test
     @Order(1)
-    void thePolicyReportsNewTopicsAndFollowsASwitchoverThereAndBack() {
+    void thePolicyReportsNewTopicsAndFollowsASwitchoverAndBack() {
         Records.create(pair.west(), "pay-1", 2, 1);
         pair.mirror("west", "pay-.*", "");
         pair.on("east", "rpo set west --topics pay-.* --max 60s --yes");

@@ -100,7 +100,7 @@ final class RpoRunbookIT {
         rejected("rpo release west --force --yes", CliError.RPO_FAILED);
         daemon.kill();
         pair.awaitWrite("west", "payments", CLOSED);
-        // Without named clusters, mirrorctl cannot tell the destination.
+        // Without named clusters, mirrorctl cannot notify the destination.
         Console released = Console.at(pair.west(), "rpo", "release", "west", "--force", "--yes");
         assertThat(released.exitCode()).as(released.err()).isZero();
         assertThat(released.out()).contains("released: payments", "the destination was not told");

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The source compacts away the last mirrored leader epoch and then moves its replica (hazards.md#compacted-epoch). */
+/** The source removes the last mirrored leader epoch by compaction and then moves its replica (hazards.md#compacted-epoch). */
 @Tag("sources")
 final class CompactedEpochIT {
     private static final Duration SOON = Duration.ofMinutes(2);

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Records that the source removes before they are copied: recorded, reported, and followed as {@code on.gap} says. */
+/** The source deletes records before they are replicated. The gap is recorded, reported, and handled as {@code on.gap} specifies. */
 @Tag("push")
 class GapIT {
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -71,7 +71,7 @@ class GapIT {
                 "source.bootstrap.servers", source.bootstrapServers(), "replication.factor", "2", "on.gap", onGap);
     }
 
-    /** Copies the beginning of a topic, and pauses it. */
+    /** Replicates the first records of a topic, and pauses it. */
     private static void mirrorAndPause(String mirror, String topic) {
         Records.create(source, topic, 1, 1);
         Records.write(source, topic, 1, COPIED);
@@ -134,7 +134,7 @@ class GapIT {
         assertThat(failed.path("code").asText()).isEqualTo("GAP");
         assertThat(failed.path("detail").asText()).contains("200..350");
 
-        // An attempt alone skips nothing.
+        // A retry alone skips nothing.
         Recorded first = fixture.mirrors().states(STRICT, "idle-strict").get(0);
         resume(STRICT, "idle-strict");
         fixture.mirrors().awaitFailedAgain(STRICT, "idle-strict", FailureCode.GAP, first, SOON);
@@ -145,7 +145,7 @@ class GapIT {
     }
 
     @Test
-    void deletedUnderABusyTopic() throws Exception {
+    void deletedOnABusyTopic() throws Exception {
         mirrorAndPause(MIRROR, "busy");
         mirrorAndPause(STRICT, "busy-strict");
         List<ContinuousLoad> loads = new ArrayList<>();
@@ -200,7 +200,7 @@ class GapIT {
         resume(MIRROR, "expired");
         fixture.awaitMirrored(List.of("retention"));
         new Equality(fixture).requireEqualReplicas(List.of("retention"));
-        // Nothing is left to copy: that is no lag.
+        // Nothing is left to replicate, so there is no lag.
         String lag = "kmirrord_partition_lag_records{mirror=\"it\",partition=\"0\",topic=\"expired\"}";
         assertThat(Poll.until(
                         SOON,
@@ -225,9 +225,9 @@ class GapIT {
         assertThat(gaps.path("to").asLong()).isEqualTo(to);
     }
 
-    /** The marker that ended the transaction is gone: nothing here may wait for it, whoever leads. */
+    /** The marker that ended the transaction was deleted. The destination must not wait for it, whichever replica leads. */
     @Test
-    void committedRecordsAreReadBehindAGapUnderAnOpenTransaction() throws Exception {
+    void committedRecordsAreReadAfterAGapDuringAnOpenTransaction() throws Exception {
         String topic = "transaction";
         TopicPartition partition = new TopicPartition(topic, 0);
         Records.create(source, topic, 1, 1);
@@ -250,7 +250,7 @@ class GapIT {
         requireAsAtTheSource(partition);
     }
 
-    /** Log start, high watermark and last stable offset. */
+    /** Compares the log start offset, high watermark and last stable offset. */
     private static void requireAsAtTheSource(TopicPartition partition) {
         assertThat(Poll.until(
                         SOON,
@@ -263,9 +263,9 @@ class GapIT {
         return fixture.sourceOffsets().require(partition);
     }
 
-    /** Retention of a millisecond by mistake, and DeleteRecords of everything. A few records are meant. */
+    /** The mistakes are a retention of one millisecond, and DeleteRecords of everything. A deletion of a few records is intentional. */
     @Test
-    void whatTheSourceLosesByMistakeStaysHereForADay() throws Exception {
+    void recordsDeletedByMistakeStayOnTheDestinationForADay() throws Exception {
         List<String> topics = List.of("mistake", "deleted", "pruned");
         for (String topic : topics) {
             Records.create(source, topic, 1, 1);
@@ -279,7 +279,7 @@ class GapIT {
         changes().set("mistake", Map.of("retention.ms", "604800000"));
         deleteBefore("deleted", COPIED);
         deleteBefore("pruned", 10);
-        // Whatever the source does next, and over restarts.
+        // The records stay regardless of the source's later changes, and across restarts.
         for (String topic : topics) {
             awaitHeld(topic, !topic.equals("pruned"));
         }
@@ -306,9 +306,9 @@ class GapIT {
         config("on.source.shrink=delay");
     }
 
-    /** The first deletion is followed when its time is over, and no record of the second one with it. */
+    /** The first deletion is applied when its delay has elapsed, without removing any record of the second deletion. */
     @Test
-    void aSecondMistakeHasItsOwnTime() throws Exception {
+    void aSecondMistakeHasItsOwnDelay() throws Exception {
         String topic = "twice";
         Records.create(source, topic, 1, 1);
         Records.write(source, topic, 1, COPIED);

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A copy that holds other records than the source, after an outage of the mirror or of its own brokers, does not go unnoticed. */
+/** A mirror topic whose records differ from the source's, after an outage of the mirror or of its own brokers, is detected. */
 @Tag("sources")
 class IncompleteCopyIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -70,7 +70,7 @@ class IncompleteCopyIT {
     }
 
     @Test
-    void aCopyThatLostItsBeginningIsReportedAndNoGroupIsMovedOverTheHole() throws Exception {
+    void aLostLogStartIsReportedAndNoGroupIsMovedPastTheMissingRecords() throws Exception {
         String topic = "history";
         TopicPartition partition = new TopicPartition(topic, 0);
         Records.create(source, new NewTopic(topic, 1, (short) 1).configs(Map.of("segment.bytes", "1048576")));
@@ -110,7 +110,7 @@ class IncompleteCopyIT {
                 .isEqualTo(fixture.sourceOffsets().require(partition));
     }
 
-    /** What a power loss after a clean stop can leave. */
+    /** Simulates the state that a power loss after a clean shutdown can leave. */
     private static void emptyTimeIndexes(Path log) throws IOException {
         try (DirectoryStream<Path> indexes = Files.newDirectoryStream(log, "*.timeindex")) {
             for (Path index : indexes) {
@@ -128,7 +128,7 @@ class IncompleteCopyIT {
     }
 
     @Test
-    void keysDeletedDuringAnOutageOrAPauseAreDeletedHereToo() {
+    void keysDeletedDuringAnOutageOrAPauseAreDeletedOnTheDestinationToo() {
         fixture.mirrors()
                 .define(
                         BY_ITSELF,
@@ -199,7 +199,7 @@ class IncompleteCopyIT {
     private static void deleteUntilNothingTellsOfIt(String topic) {
         put(topic, "deleted", null);
         assertThat(Poll.until(SOON, () -> {
-                    // A cleaner passes only what later records have closed.
+                    // A cleaner compacts only the segments that later records have rolled.
                     put(topic, "filler", "x");
                     return read(source, topic).stream().noneMatch(record -> "deleted".equals(record.getKey()));
                 }))

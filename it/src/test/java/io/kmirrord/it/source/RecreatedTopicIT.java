@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A topic that is deleted and created anew at a source that has no topic ids: name, epochs and offsets look as before. */
+/** A topic is deleted and recreated on a source that has no topic ids, so its name, epochs and offsets look unchanged. */
 @Tag("sources")
 class RecreatedTopicIT {
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -54,7 +54,7 @@ class RecreatedTopicIT {
     private static void recreate(String topic, int records) {
         try (Admin admin = fixture.source().admin()) {
             answer(admin.deleteTopics(List.of(topic)).all());
-            // It is not listed any more some time before its name is free.
+            // The topic disappears from listings some time before its name can be reused.
             assertThat(Poll.until(SOON, () -> created(admin, topic))).isTrue();
         }
         Records.write(fixture.source(), topic, 1, records);
@@ -82,7 +82,7 @@ class RecreatedTopicIT {
         "longer-meanwhile, 500, true",
         "shorter-meanwhile, 100, true"
     })
-    void itFailsByItsNameNothingIsMixedAndItCanBeCopiedAnew(String topic, int records, boolean away) {
+    void itFailsAsRecreatedMixesNoRecordsAndCanBeReplicatedFromScratch(String topic, int records, boolean away) {
         Records.create(fixture.source(), topic, 1, 1);
         Records.write(fixture.source(), topic, 1, COPIED);
         fixture.startTopics(List.of(topic));
@@ -96,7 +96,7 @@ class RecreatedTopicIT {
         } finally {
             daemon.start();
         }
-        // One that is as long as the copy, to the offset, shows itself with its next record.
+        // A recreated topic with exactly the mirror topic's end offset is detected at its next record.
         Records.write(fixture.source(), topic, 1, 1);
         fixture.mirrors().awaitFailed(fixture.mirror(), topic, 1, FailureCode.SOURCE_TOPIC_RECREATED, SOON);
         assertThat(Poll.until(SOON, () -> Metrics.findings(fixture, FindingCode.PARTITION_FAILED, "") == 1))

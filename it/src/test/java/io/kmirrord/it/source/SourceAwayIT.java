@@ -113,10 +113,11 @@ class SourceAwayIT {
     }
 
     @Test
-    void theLagGrowsWhileTheSourceIsAwayAndEveryViewSaysSinceWhen() {
+    void theLagGrowsWhileTheSourceIsUnreachableAndEveryViewSaysSinceWhen() {
         mirror("idle");
         awaitLevel();
-        // The copy begins again where it was, in a session to which the source has sent everything before.
+        // Replication resumes at its previous offset, in a fetch session to which the source has already sent
+        // everything.
         fixture.destination().node(1).restart();
         awaitLevel();
         source.node(1).kill();
@@ -130,7 +131,8 @@ class SourceAwayIT {
         assertThat(partition.path("destinationOffset").asLong()).isEqualTo(COPIED);
         long lagMs = partition.path("lagMs").asLong();
         assertThat(lagMs).isGreaterThan(10_000);
-        // A daemon that begins without its source knows it from the one before.
+        // A daemon that starts while its source is unreachable takes over the lag and source offset from its
+        // predecessor.
         fixture.daemons().beside(1).kill();
         fixture.daemons().beside(1).start();
         await("the lag outlives the daemon", () -> idle().path("lagMs").asLong() > lagMs + 30_000);
@@ -140,7 +142,7 @@ class SourceAwayIT {
     }
 
     @Test
-    void producersThatMoveHereBeforeTheFailoverWaitForItAndLoseNothing() throws Exception {
+    void producersThatMoveBeforeTheFailoverWaitForItAndLoseNothing() throws Exception {
         mirror("moving");
         URI there = URI.create("kafka://" + source.node(1).address());
         URI here = URI.create("kafka://" + fixture.destination().node(1).address());

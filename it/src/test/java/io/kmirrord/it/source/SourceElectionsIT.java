@@ -41,8 +41,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The source elects leaders that lack records, to and fro, while it is mirrored: followed where the mirror is set to, else
- * nothing is touched.
+ * The source alternately elects leaders that lack records while it is mirrored. A mirror follows them if it is configured to, and otherwise
+ * changes nothing.
  */
 @Tag("sources")
 class SourceElectionsIT {
@@ -67,7 +67,7 @@ class SourceElectionsIT {
         elections = new LaggingLeaders(source, follower.sourceOffsets().admin());
     }
 
-    /** One topic on its way. */
+    /** The steps of one topic. */
     private static final class Story implements AutoCloseable {
         private final MirrorFixture fixture;
         private final TopicPartition partition;
@@ -95,7 +95,7 @@ class SourceElectionsIT {
             Records.write(source, partition, count, text);
         }
 
-        /** Writes what is copied, and then lost. */
+        /** Writes records that are replicated, and later lost. */
         void copy(int count, String text) {
             write(count, text);
             fixture.awaitMirrored(List.of(partition.topic()));
@@ -119,7 +119,7 @@ class SourceElectionsIT {
         }
 
         void await(StateName state) {
-            // What this client knows may be older than what it has just seen elsewhere.
+            // This client's view may be older than the state that the test has just observed elsewhere.
             fixture.mirrors().topic().readToEnd(view -> 0).join();
             fixture.mirrors().awaitState(fixture.mirror(), partition.topic(), 1, state, SOON);
         }
@@ -138,7 +138,10 @@ class SourceElectionsIT {
             return LogBytes.ofAll(fixture.destination(), partition);
         }
 
-        /** Requires that the copy cut what the source lost from an offset on, saved it, and goes on. Returns since when. */
+        /**
+         * Requires that the mirror truncated and salvaged the records that the source lost from an offset, and continues. Returns the time
+         * of the recovery.
+         */
         long requireFollowed(long from) {
             saved.require(partition, from);
             await(StateName.MIRRORING);
@@ -175,7 +178,7 @@ class SourceElectionsIT {
     }
 
     @Test
-    void toAndFroWithSupport() throws Exception {
+    void alternatingElectionsAreFollowedWithSupport() throws Exception {
         try (Story story = new Story(follower, "to-and-fro")) {
             story.transactions("before");
             story.copy(10, "common too");
@@ -191,7 +194,8 @@ class SourceElectionsIT {
             story.requireReadersOfEveryReplica(first);
             story.remember();
 
-            // The first leader again, with what it had: what was cut is back, and what came instead is gone.
+            // The first leader returns with its log: the truncated records are back, and those that replaced them are
+            // removed.
             away = elections.elect(story.partition, away);
             story.write(45, "lost by the third election");
             long second = story.requireFollowed(common);
@@ -212,14 +216,14 @@ class SourceElectionsIT {
         }
     }
 
-    /** But for epochs nothing tells the records apart: as many, in batches as long. */
+    /** Only the leader epochs distinguish the records: their number and batch sizes are the same. */
     @Test
-    void aSourceThatEndsWhereItEndedBeforeIsFollowed() throws Exception {
+    void aSourceWithAnUnchangedEndOffsetIsFollowed() throws Exception {
         try (Story story = new Story(follower, "same-end")) {
             KafkaNode away = elections.lag(story.partition);
             story.copy(60, "lost");
             story.remember();
-            // Nothing is fetched until the new leader ends where the old one did.
+            // Nothing is fetched until the new leader has the former leader's end offset.
             story.request(Desired.PAUSED);
             story.await(StateName.PAUSED);
             away = elections.elect(story.partition, away);
@@ -234,7 +238,7 @@ class SourceElectionsIT {
     @Test
     @DisplayName(
             "Replica that missed a cut: a replica of the destination that is away is not awaited, and heals whether epochs rise or fall")
-    void aReplicaThatIsAway() throws Exception {
+    void aReplicaThatIsOffline() throws Exception {
         try (Story story = new Story(follower, "replica-away")) {
             KafkaNode away = elections.lag(story.partition);
             story.copy(60, "lost by the first election");
@@ -285,7 +289,7 @@ class SourceElectionsIT {
             away = elections.elect(story.partition, away);
             story.write(30, "never copied");
             requireRefused(story, copy);
-            // An attempt alone changes nothing.
+            // A retry alone changes nothing.
             Recorded failed = story.recorded();
             story.request(Desired.MIRRORING);
             strict.mirrors()
@@ -293,7 +297,7 @@ class SourceElectionsIT {
                             strict.mirror(), story.partition.topic(), FailureCode.SOURCE_DIVERGED, failed, SOON);
             requireRefused(story, copy);
 
-            // The first leader again: the source holds all of the copy.
+            // The first leader returns, so the source has all records of the mirror partition.
             away = elections.elect(story.partition, away);
             story.write(45, "lost in the end");
             requireRefused(story, copy);

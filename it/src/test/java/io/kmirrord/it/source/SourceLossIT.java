@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A source that is not what it was: another cluster at its address, its data gone, a topic made anew. */
+/** The source has changed: another cluster is at its address, its data is lost, or a topic was recreated. */
 @Tag("sources")
 class SourceLossIT {
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -110,7 +110,7 @@ class SourceLossIT {
     }
 
     @Test
-    void anotherClusterIsNamedAndNothingOfItIsTaken() {
+    void anotherClusterIsNamedAndNothingIsReplicatedFromIt() {
         mirror(MIRROR, "stays");
         mirror(MIRROR, "leaves");
         awaitPlace("readers", 50);
@@ -124,7 +124,7 @@ class SourceLossIT {
             Recorded failed = fixture.mirrors().states(MIRROR, "stays").get(0);
             fixture.mirrors().awaitFailed(MIRROR, "leaves", 1, FailureCode.SOURCE_OTHER_CLUSTER, SOON);
             stop(MIRROR, "leaves");
-            // Nor is it believed by a daemon that knows no other.
+            // A daemon that has never seen the original cluster rejects it too.
             DaemonProcess daemon = fixture.daemons().beside(1);
             daemon.kill();
             daemon.start();
@@ -137,10 +137,10 @@ class SourceLossIT {
             link.target(address(source));
             link.cut();
         }
-        // By itself: nobody recovers it.
+        // The partition recovers automatically, without the operator.
         Records.write(source, "stays", 1, 100);
         new Equality(fixture).require(List.of("stays"));
-        // Nor does the daemon that began while the address led to it stay with it.
+        // The daemon that started while the address led to the other cluster does not stay connected to it either.
         awaitPlace("readers", 120);
     }
 
@@ -156,7 +156,7 @@ class SourceLossIT {
     }
 
     @Test
-    void aSourceThatWasAwayIsReadAgainAndAStopNeedsItNot() {
+    void replicationResumesAfterASourceOutageAndAStopDoesNotNeedTheSource() {
         mirror(MIRROR, "away");
         mirror(MIRROR, "left");
         link.admit(FaultLink.Admission.RESET);
@@ -172,9 +172,9 @@ class SourceLossIT {
         fixture.mirrors().awaitState(MIRROR, "away", 1, StateName.MIRRORING, SOON);
     }
 
-    /** Also what had not begun to be copied yet. */
+    /** This includes topics whose replication had not started yet. */
     @Test
-    void aSourceThatIsAwayForLongIsReadAgainByItself() {
+    void replicationResumesAutomaticallyAfterALongSourceOutage() {
         Map<String, String> patient = new HashMap<>(throughTheLink());
         patient.put("replication.factor", "1");
         patient.put("retry.max.backoff.ms", "10000");
@@ -202,7 +202,7 @@ class SourceLossIT {
     }
 
     @Test
-    void aSourceThatLostItsDataEmptiesNoCopy() throws Exception {
+    void aSourceThatLostItsDataEmptiesNoMirrorTopic() throws Exception {
         mirror(MIRROR, "emptied");
         mirror(FOLLOWER, "emptied-too");
         KafkaNode broker = source.node(1);
@@ -237,7 +237,7 @@ class SourceLossIT {
     }
 
     @Test
-    void aRecreatedTopicFailsByItsNameAndNothingIsMixed() throws Exception {
+    void aRecreatedTopicFailsAsRecreatedAndNoRecordsAreMixed() throws Exception {
         mirror(MIRROR, "recreated");
         try (var admin = source.admin()) {
             admin.deleteTopics(List.of("recreated")).all().get();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Whatever becomes of the source, the copy stays, and says what happened. */
+/** Whatever happens to the source, the mirror topic keeps its records, and the mirror reports the event. */
 @NullMarked
 package io.kmirrord.it.source;
 

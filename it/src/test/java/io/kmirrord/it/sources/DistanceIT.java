@@ -24,15 +24,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Copies from a source that is 100 ms of round trip away, where reads do not wait for each other. {@code bench/run} measures how fast that
- * is.
+ * Replicates from a source with a round-trip time of 100 ms, where fetches do not wait for each other. {@code bench/run} measures the
+ * throughput.
  */
 @Tag("speed")
 class DistanceIT {
     private static final int RECORDS = 300_000;
     private static final Duration ONE_WAY = Duration.ofMillis(50);
     private static final Duration READ_AHEAD = Duration.ofMinutes(1);
-    /** Ordinary fetches and all other clients of a daemon have seven together. */
+    /** Ordinary fetches and all other clients of a daemon use seven connections in total. */
     private static final int CONNECTIONS = 12;
 
     @RegisterExtension
@@ -51,7 +51,7 @@ class DistanceIT {
     }
 
     @Test
-    void copiesThatReadAheadHaveEveryByte() {
+    void replicationWithReadAheadKeepsEveryByte() {
         KafkaCluster source = CLUSTERS.start("source", KafkaCluster.builder());
         write(source, "one", 1);
         write(source, "four", 4);

@@ -4,7 +4,7 @@ package io.kmirrord.it.sources;
 import io.kmirrord.daemon.Main;
 import java.nio.file.Path;
 
-/** Runs a daemon that finds its KDC in {@value #CONFIG} in the folder of the test class, not in {@code /etc}. */
+/** Runs a daemon that finds its KDC in {@value #CONFIG} in the directory of the test class, not in {@code /etc}. */
 public final class KerberosDaemon {
     static final String CONFIG = "krb5.conf";
 
@@ -13,7 +13,7 @@ public final class KerberosDaemon {
     /**
      * Starts the daemon.
      *
-     * @param args its properties file, two folders below that of the test class
+     * @param args its properties file, two directories below that of the test class
      */
     public static void main(String[] args) throws Exception {
         Path properties = Path.of(args[0]);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A source that asks for Kerberos tickets (GSSAPI), with and without TLS; clients have a keytab. */
+/** A source that requires Kerberos tickets (GSSAPI), with and without TLS; clients have a keytab. */
 @Tag("security")
 class KerberosIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -84,7 +84,7 @@ class KerberosIT {
     }
 
     @Test
-    void aKeytabLogsInUntilItsKeysAreReplaced() throws Exception {
+    void aKeytabAuthenticatesUntilItsKeysAreReplaced() throws Exception {
         try (ProfileClients clients = new ProfileClients(CLUSTERS.dir().resolve("profiles"))) {
             Path old = realm.keytab("mirror", "old.keytab");
             clients.requireLetIn(clients.profile("open", keys(Listener.SASL, "mirror", old)));
@@ -108,7 +108,7 @@ class KerberosIT {
     }
 
     @Test
-    void aMirrorWithAKeytabCopiesByteForByteAndFailsOver() {
+    void aMirrorWithAKeytabReplicatesByteForByteAndFailsOver() {
         MirrorFixture fixture = MirrorFixture.start(
                 CLUSTERS,
                 "destination",

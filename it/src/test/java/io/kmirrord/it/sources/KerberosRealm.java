@@ -29,8 +29,8 @@ final class KerberosRealm implements AutoCloseable {
     /**
      * Starts the KDC, and points this process to it.
      *
-     * @param dir for its files; must be there
-     * @param config file to write for the processes that use the realm
+     * @param dir the directory for its files, which must exist
+     * @param config the file to write for the processes that use the realm
      */
     KerberosRealm(Path dir, Path config) {
         this.dir = dir;
@@ -51,7 +51,7 @@ final class KerberosRealm implements AutoCloseable {
         System.setProperty(CONFIG_PROPERTY, config.toString());
     }
 
-    /** Leads the processes that use the realm to the KDC, or to a port where nobody listens. */
+    /** Points the processes that use the realm to the KDC, or to a port without a listener. */
     void reachable(boolean kdc) {
         try {
             Files.writeString(config, """
@@ -79,8 +79,8 @@ final class KerberosRealm implements AutoCloseable {
     /**
      * Gives a principal new random keys, and writes them to a keytab.
      *
-     * @param principal without the realm; made if there is none
-     * @param name of the file, which must not be there
+     * @param principal the name without the realm; the principal is created if it does not exist
+     * @param name the name of the file, which must not exist
      */
     Path keytab(String principal, String name) {
         Path keytab = dir.resolve(name);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A mirror for each way to log in to a source, with and without TLS: it copies byte for byte and fails over. */
+/** One mirror for each authentication mechanism of a source, with and without TLS. Each replicates byte for byte and fails over. */
 @Tag("security")
 class MechanismsIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -80,7 +80,7 @@ class MechanismsIT {
         "SCRAM-SHA-512, SASL", "SCRAM-SHA-512, SASL_TLS",
         "OAUTHBEARER, SASL", "OAUTHBEARER, SASL_TLS"
     })
-    void aMirrorCopiesAndFailsOver(String mechanism, Listener listener) {
+    void aMirrorReplicatesAndFailsOver(String mechanism, Listener listener) {
         String name = (mechanism + "-" + listener).toLowerCase(Locale.ROOT);
         Records.create(source, name, 2, 1);
         Records.write(source, name, 2, 500);

@@ -29,8 +29,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clients that a daemon makes of a source profile: its own, Kafka's Admin client and Kafka's consumer. Each profile is read as
- * the daemon does, from files that the test writes.
+ * The clients that a daemon creates from a source profile: its own, Kafka's Admin client and Kafka's consumer. Each profile is read as the
+ * daemon reads it, from files that the test writes.
  */
 final class ProfileClients implements AutoCloseable {
     private static final int ANSWER_SECONDS = 30;
@@ -45,7 +45,7 @@ final class ProfileClients implements AutoCloseable {
         profiles = new SourceProfiles(dir, false, "host-1");
     }
 
-    /** Writes a file for profiles to name and returns its path. */
+    /** Writes a file that profiles can reference, and returns its path. */
     String file(String name, String content) {
         return files.file(name, content).toString();
     }
@@ -60,7 +60,7 @@ final class ProfileClients implements AutoCloseable {
         return profiles.of(MirrorSettings.parse(Map.of("source.profile", name)).source());
     }
 
-    /** Makes the client that copies records. */
+    /** Creates the client that replicates records. */
     WireClient wire(SourceProfile profile) {
         if (profile.login() instanceof KafkaSecurity login) {
             logins.add(login);
@@ -72,7 +72,7 @@ final class ProfileClients implements AutoCloseable {
                 resources);
     }
 
-    /** Connects as the client that copies records does, and fails if it is let in. */
+    /** Connects like the client that replicates records, and fails if the source accepts the connection. */
     WireException refusal(SourceProfile profile) throws InterruptedException, TimeoutException {
         WireException refusal = failure(profile);
         if (refusal == null) {
@@ -93,7 +93,7 @@ final class ProfileClients implements AutoCloseable {
         }
     }
 
-    /** Connects with every client, and fails unless all are let in. */
+    /** Connects with every client, and fails unless all are accepted. */
     void requireLetIn(SourceProfile profile) throws Exception {
         WireException refusal = failure(profile);
         if (refusal != null) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A source that ends each session after five seconds unless its client logs in again (KIP-368), under load for five minutes. */
+/** A source that ends each session after five seconds unless its client re-authenticates (KIP-368), under load for five minutes. */
 @Tag("security")
 class ReauthenticationIT {
     private static final Duration LOADED = Duration.ofMinutes(5);
@@ -115,7 +115,7 @@ class ReauthenticationIT {
                 "%.0f bytes appended, %.0f fetched again; %d connections at the beginning, %d later%n",
                 metric(fixture, "appended_bytes"), again, first.size(), all.size());
         assertThat(again).isLessThanOrEqualTo(LARGEST_RESPONSE);
-        // The source closes a connection whose session has ended: one that a busy machine renewed too late.
+        // The source closes a connection whose session has expired, which happens if a busy machine renews it too late.
         assertThat(all.size()).isLessThan((int) renewed / 4);
         assertThat(metric(fixture, "gaps")).isZero();
     }

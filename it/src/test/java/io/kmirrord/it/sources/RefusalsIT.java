@@ -31,16 +31,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Four mirrors of one source, each with a profile of its own. The source stops accepting all of them, each for another reason, and
- * accepts them again later: each says why, none tries often, and all go on by themselves.
+ * Four mirrors of one source, each with its own profile. The source rejects all of them, each for a different reason, and later accepts
+ * them again. Each mirror reports its reason, retries rarely, and resumes automatically.
  */
 @Tag("security")
 class RefusalsIT {
     private static final Duration SOON = Duration.ofMinutes(3);
-    /** The longest wait between two logins. */
+    /** The longest wait between two authentication attempts. */
     private static final Duration BACKED_OFF = Duration.ofMinutes(11);
 
-    /** Logins with a wrong password in the minutes of this test. */
+    /** The maximum number of authentication attempts with a wrong password during this test. */
     private static final int MOST_REFUSED = 6;
 
     private static final String PASSWORD = "password";
@@ -158,7 +158,7 @@ class RefusalsIT {
     }
 
     @Test
-    void eachRefusalIsNamedAndAllMirrorsGoOnWhenTheyAreAcceptedAgain() throws IOException {
+    void eachRejectionIsNamedAndAllMirrorsResumeWhenAcceptedAgain() throws IOException {
         refuseAll();
         assertThat(failure(PASSWORD)).contains("rejected authentication of mirror with SCRAM-SHA-512");
         assertThat(failure(TOKEN)).contains("the token from file://", "/late expired at ");

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A source with TLS and SCRAM, by a profile, and one in plain text beside it, by its address. Then the source changes everything at
- * once: its password, the authority of its certificate, and the plain listener, which begins to speak TLS.
+ * One mirror reaches a source with TLS and SCRAM through a profile, and another reaches it in plaintext by its address. The source then
+ * changes everything simultaneously: its password, its certificate authority, and the plaintext listener, which switches to TLS.
  */
 @Tag("push")
 class SecuredSourceIT {
@@ -89,7 +89,7 @@ class SecuredSourceIT {
                                 "2000"));
     }
 
-    /** @param tls what the listener of that name speaks */
+    /** @param tls the security protocol of the listener of that name */
     private static String protocols(String tls) {
         return "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,TLS:" + tls
                 + ",MUTUAL:SSL,EXPIRED:SSL,SASL:SASL_PLAINTEXT,SASL_TLS:SASL_SSL";

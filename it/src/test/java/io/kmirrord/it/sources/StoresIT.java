@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A source that asks for client certificates: profiles name them, and the trusted authority, in files of each type. */
+/** A source that requires client certificates. Profiles reference them, and the trusted certificate authority, in files of each type. */
 @Tag("security")
 class StoresIT {
     @RegisterExtension
@@ -123,7 +123,7 @@ class StoresIT {
         return converted(store, type, CertificateAuthority.PASSWORD);
     }
 
-    /** Writes the entries of a PKCS12 store to one of another type, whose name says which. */
+    /** Writes the entries of a PKCS12 store to a store of another type, which its name indicates. */
     private static Path converted(Path store, String type, String newPassword)
             throws GeneralSecurityException, IOException {
         char[] password = CertificateAuthority.PASSWORD.toCharArray();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Sources that ask for signed tokens (OAUTHBEARER): tokens out of a file, and tokens for client credentials. */
+/** Sources that require signed tokens (OAUTHBEARER): tokens from a file, and tokens obtained with client credentials. */
 @Tag("security")
 class TokensIT {
     private static final String ID = "mirror";
@@ -46,7 +46,7 @@ class TokensIT {
                 "source",
                 listeners
                         .addTo(KafkaCluster.builder())
-                        // A session ends with its token, at the latest.
+                        // A session ends when its token expires, at the latest.
                         .property("listener.name.sasl_tls.oauthbearer.connections.max.reauth.ms", "3600000"));
         clients = CLUSTERS.manage(new ProfileClients(CLUSTERS.dir().resolve("profiles")));
         server = CLUSTERS.manage(TokenServer.start(listeners.tokens(), ID, SECRET));
@@ -69,7 +69,7 @@ class TokensIT {
         keys.put("sasl.oauthbearer.token.endpoint.url", server.url());
         keys.put("sasl.oauthbearer.client.credentials.client.id", ID);
         keys.put("sasl.oauthbearer.client.credentials.client.secret.file", clients.file(secretFile, secret));
-        // The endpoint of the test speaks plain text.
+        // The test's endpoint does not use TLS.
         keys.put("unencrypted.credentials.allowed", "true");
         return keys;
     }
@@ -87,7 +87,7 @@ class TokensIT {
     }
 
     @Test
-    void aWrongSecretAndAServerThatIsOutOfOrderAreToldApart() throws Exception {
+    void aWrongSecretIsDistinguishedFromAFailingServer() throws Exception {
         Map<String, String> keys = credentials(Listener.SASL_TLS, "other-secret", "wrong");
         WireException refused = refusal(clients.profile("wrong", keys));
         assertThat(refused.category()).isEqualTo(ErrorCategory.UNAUTHENTICATED);
@@ -110,7 +110,7 @@ class TokensIT {
     }
 
     @Test
-    void anExpiredTokenIsNamedAndANewOneIsTakenAtOnce() throws Exception {
+    void anExpiredTokenIsNamedAndANewOneIsUsedImmediately() throws Exception {
         Map<String, String> keys = keys(Listener.SASL_TLS);
         String file = clients.file("token", listeners.tokens().token(ID, Duration.ofMinutes(-1)));
         keys.put("sasl.oauthbearer.token.file", file);
@@ -128,7 +128,7 @@ class TokensIT {
     }
 
     @Test
-    void aTokenThatTheSourceRefusesIsNamed() throws Exception {
+    void aTokenThatTheSourceRejectsIsNamed() throws Exception {
         Map<String, String> keys = keys(Listener.SASL_TLS);
         String good = listeners.tokens().token(ID, Duration.ofHours(1));
         keys.put("sasl.oauthbearer.token.file", clients.file("forged", good.substring(0, good.length() - 8)));
@@ -141,9 +141,9 @@ class TokensIT {
                 .hasMessageNotContaining("no token");
     }
 
-    /** Tokens of 10 s: the session at the source ends with each. */
+    /** Tokens last 10 s, and the session on the source ends when each expires. */
     @Test
-    void tokensAreFetchedAnewBeforeTheyEndAndSessionsGoOn() throws Exception {
+    void tokensAreRefreshedBeforeTheyExpireAndSessionsContinue() throws Exception {
         server.lifetime(Duration.ofSeconds(10));
         try (WireClient client =
                 clients.wire(clients.profile("short", credentials(Listener.SASL_TLS, "secret", SECRET)))) {

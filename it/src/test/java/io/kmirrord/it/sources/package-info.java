@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Sources that ask for a login and speak TLS, by the profiles of the daemons' hosts. */
+/** Sources that require authentication and TLS, configured through the source profiles on the daemons' hosts. */
 @NullMarked
 package io.kmirrord.it.sources;
 

@@ -17,7 +17,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Brokers with the tiered storage plugin of Kafka's own tests. */
 public final class TieredBrokers {
-    /** The newest of which Kafka has published the storage of its tests. */
+    /** The newest version for which Kafka has published the storage plugin of its tests. */
     private static final KafkaVersion VERSION = KafkaVersion.parse("4.3.1");
 
     private TieredBrokers() {}

@@ -143,7 +143,7 @@ final class TieredDestinationIT {
     }
 
     @Test
-    void aTopicWhoseFirstBatchesWereCompactedAwayIsReadFromTheBeginning() throws Exception {
+    void aTopicWhoseFirstBatchesWereRemovedByCompactionIsReadFromTheStart() throws Exception {
         TopicPartition partition = new TopicPartition("once-compacted", 0);
         TopicSettings source = CLUSTERS.manage(new TopicSettings(fixture.source()));
         source.create(

@@ -67,7 +67,7 @@ class TieredStorageIT {
     }
 
     @Test
-    void recordsThatLieInRemoteStorageOfTheSourceAreCopiedFromTheFirstOn() throws Exception {
+    void recordsInTheSourcesRemoteStorageAreReplicatedFromTheFirstOffset() throws Exception {
         TopicPartition partition = new TopicPartition("cold", 0);
         Records.create(
                 fixture.source(),

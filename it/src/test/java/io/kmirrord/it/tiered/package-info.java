@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Remote storage at either side. */
+/** Remote storage on either cluster. */
 @NullMarked
 package io.kmirrord.it.tiered;
 

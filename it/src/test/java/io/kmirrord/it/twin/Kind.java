@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import org.apache.kafka.common.TopicPartition;
 
-/** The past of a pair of topics, of which one is compacted. The mirror of a {@code DETACHED} kind has been deleted. */
+/** The history of a pair of topics, of which one is compacted. The mirror of a {@code DETACHED} kind has been deleted. */
 enum Kind {
     NEVER_MIRRORED,
     PROMOTED,

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A consumer that reads whole partitions. Not thread-safe. */
 final class LogReader implements AutoCloseable {
-    /** A record without its offset, which marks, gaps and repeated transaction markers make differ between twins. */
+    /** A record without its offset, because marks, gaps and repeated transaction markers make offsets differ between twins. */
     record Entry(String key, @Nullable String value) {
         @Override
         public String toString() {
@@ -57,7 +57,7 @@ final class LogReader implements AutoCloseable {
         return logs;
     }
 
-    /** Returns what a complete compaction leaves, in order and with tombstones. */
+    /** Returns the records that remain after a complete compaction, in order and with tombstones. */
     static List<Entry> compacted(List<Entry> log) {
         Map<String, Entry> latest = new LinkedHashMap<>();
         for (Entry entry : log) {

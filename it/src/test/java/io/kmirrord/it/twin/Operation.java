@@ -24,6 +24,6 @@ enum Operation {
     DELETE_ALL,
     /** The broker's log directories stay below the disk floor from now on. */
     LOW_DISK,
-    /** The daemons end, and a rolling restart removes the agent. */
+    /** The daemons stop, and a rolling restart removes the agent. */
     REMOVE_AGENT
 }

@@ -65,8 +65,8 @@ final class Traffic implements AutoCloseable {
     }
 
     /**
-     * Accepts a known difference from now on. A replica without the mark cannot tell a producer that is between two transactions from a
-     * mirrored one, and forgets it once. That producer has no batch to retry, and its coordinator checks its epoch.
+     * Accepts a known difference from now on. A replica without the mark cannot distinguish a producer that is between two transactions
+     * from a mirrored one, and forgets it once. That producer has no batch to retry, and its coordinator checks its epoch.
      */
     void markMayBeAbsent() {
         marked = false;

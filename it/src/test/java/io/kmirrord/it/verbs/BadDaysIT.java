@@ -23,14 +23,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Every command with a daemon down, with the source down, and with all daemons down: done, or refused with the reason. */
+/**
+ * Runs every command with one daemon down, with the source down, and with all daemons down. Each succeeds, or is rejected with the reason.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("failover")
 class BadDaysIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String MIRROR = MirrorFixture.MIRROR;
 
-    /** These only look at the destination. */
+    /** These commands only read from the destination. */
     private static final List<String> LOOKING = List.of(
             "list",
             "describe " + MIRROR,
@@ -94,7 +96,7 @@ class BadDaysIT {
 
     @Test
     @Order(1)
-    void withOneDaemonDownEverythingGoesOn() {
+    void withOneDaemonDownEverythingContinues() {
         fixture.daemons().beside(2).kill();
         look();
         assertThat(Poll.until(

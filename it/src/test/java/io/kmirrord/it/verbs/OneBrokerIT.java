@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Every verb, on a destination of one broker: for an empty topic, one of a single record, and one of many. */
+/** Runs every command on a destination of one broker, for an empty topic, a topic with one record, and a topic with many. */
 @Tag("invariant")
 class OneBrokerIT {
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -81,7 +81,7 @@ class OneBrokerIT {
     }
 
     @Test
-    void everyVerbFromTheFirstToTheLast() throws Exception {
+    void everyCommandFromTheFirstToTheLast() throws Exception {
         Records.create(source, "empty", 1, 1);
         Records.create(source, "single", 1, 1);
         Records.create(source, "many", 1, 1);
@@ -107,7 +107,7 @@ class OneBrokerIT {
                         .at("/config/on.gap")
                         .asText())
                 .isEqualTo("fail");
-        // A canary: nothing else of the mirror's patterns starts, not by a look for new topics either.
+        // A canary: no other topic that matches the mirror's patterns starts, not even through discovery.
         ok("start", "west", "--topics", "single");
         ok("sync", "west");
         assertThat(ok("describe", "west", "--all").out())
@@ -134,7 +134,7 @@ class OneBrokerIT {
         awaitLevel();
     }
 
-    /** A gap, which is for an operator to decide on. */
+    /** Causes a gap, which needs an operator's decision. */
     private static void failAndRecover() throws Exception {
         ok("pause", "west");
         Records.write(source, "single", 1, 1);
@@ -154,7 +154,7 @@ class OneBrokerIT {
         ok("recover", "west");
         requireStates("MIRRORING");
         awaitLevel();
-        // The source keeps less than half of what was here: that may be a mistake.
+        // The source keeps less than half of the destination's records, which may be a mistake.
         assertThat(Poll.until(SOON, () -> salvages().size() == 1)).isTrue();
         assertThat(salvages().at("/0/reason").asText()).isEqualTo("FULL_COPY");
         ok("salvage", "prune", "west", "--older-than", "1ms");
@@ -167,8 +167,8 @@ class OneBrokerIT {
         ok("stop", "west");
         requireStates("STOPPED");
         TOPICS.forEach(topic -> Records.write(destination, topic, 1, 1));
-        // Nobody agreed to their loss, or to that of one that came after the question: every topic stays as it is, and
-        // writable.
+        // The operator has not consented to their loss, or to that of a record written after the prompt, so every topic
+        // stays unchanged and writable.
         assertThat(mirrorctl(ExitCode.REFUSED, "start", "west").err())
                 .contains(
                         "3 records in 3 partitions written on the destination", "would cut single-0: 1 record, about ")
@@ -177,8 +177,9 @@ class OneBrokerIT {
         assertThat(ok("start", "west", "--dry-run").out())
                 .contains("would cut many-0: 1 record, about ", ", newest 20");
         requireStates("STOPPED");
-        // What was never written to at the source is all local by now: an operator says whether that may go.
-        // Of the others the mark and the local record go, whether or not the inventory of salvages tells of it yet.
+        // A topic that was never written to on the source now has only local records, so the operator must consent to
+        // their removal. The other topics lose the mark and the local record, whether or not the list of salvages shows
+        // that yet.
         assertThat(mirrorctl(ExitCode.PARTIAL, "start", "west", "--confirm-loss", "3")
                         .out())
                 .contains("CUT_TO_EMPTY")
@@ -191,7 +192,7 @@ class OneBrokerIT {
         awaitLevel();
     }
 
-    /** Each topic lost a record of its own, and what stands before it there: the mark of the stop. */
+    /** Each topic lost one local record, and the mark of the stop that precedes it. */
     private static void readAndDeleteWhatWasCut() throws Exception {
         assertThat(Poll.until(SOON, () -> salvages().size() == TOPICS.size()))
                 .as(() -> ok("salvage", "list").out() + daemons.beside(1).logTail(40))
@@ -214,7 +215,7 @@ class OneBrokerIT {
         ok("salvage", "prune", "west", first.path("id").asText(), "--no-wait");
         assertThat(salvages()).hasSize(3);
         daemons.beside(1).start();
-        // The request stands: the daemon that was away finds it, once the transaction that it left open is over.
+        // The request persists: the daemon that was down finds it once the transaction that it left open has ended.
         assertThat(Poll.until(SOON.multipliedBy(3), () -> salvages().size() == 2))
                 .isTrue();
         assertThat(Path.of(first.path("path").asText())).doesNotExist();
@@ -233,7 +234,7 @@ class OneBrokerIT {
         }
     }
 
-    /** How many records Kafka's own tool finds in a file. */
+    /** Returns the number of records that Kafka's own tool finds in a file. */
     private static long dumped(String file) throws Exception {
         ToolRun run = ToolRun.main(
                 KafkaClassPath.tools(Versions.DEFAULT),
@@ -264,7 +265,7 @@ class OneBrokerIT {
                 .contains("west");
     }
 
-    /** A GitOps reconciler repeats apply for ever: that must not undo a failover. */
+    /** A GitOps reconciler repeats apply indefinitely, which must not undo a failover. */
     private static void applyAndFailOver() throws Exception {
         Records.create(source, "declared", 1, 1);
         Records.write(source, "declared", 1, MANY);
@@ -284,7 +285,7 @@ class OneBrokerIT {
         Records.write(destination, "declared", 1, 1);
         long end = here.require(partition("declared")).highWatermark();
         assertThat(ok("apply", "-f", file.toString(), "--prune").out()).contains("nothing to change");
-        // A look for topics to start, which the file still names.
+        // Runs discovery for topics to start, which the file still names.
         ok("sync", "east");
         assertThat(ok("describe", "east", "-o", "json")
                         .json()

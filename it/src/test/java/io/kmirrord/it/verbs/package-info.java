@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Every verb of mirrorctl does what it says with a real daemon, on the smallest destination too. */
+/** Every mirrorctl command works as documented with a real daemon, even on the smallest destination. */
 @NullMarked
 package io.kmirrord.it.verbs;
 

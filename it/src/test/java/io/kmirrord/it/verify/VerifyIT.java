@@ -42,8 +42,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * {@code mirrorctl verify} finds what was changed on the disks of brokers, names node and offsets, and finds nothing else, while
- * clients write. Prints what it costs beside the copy itself; {@code -Dverify.records=} sets of how many records, of 1,000 bytes.
+ * {@code mirrorctl verify} finds changes on the brokers' disks while clients write, names the node and offsets, and reports nothing else.
+ * Prints its cost compared with the replication itself; {@code -Dverify.records=} sets the number of 1,000-byte records.
  */
 @Tag("sources")
 class VerifyIT {
@@ -134,7 +134,7 @@ class VerifyIT {
         }
     }
 
-    /** Takes a batch out of a log whose broker is stopped meanwhile. */
+    /** Removes a batch from a log, while its broker is stopped. */
     private static void remove(KafkaNode node, int batch) throws IOException {
         LogBatch found = LogBytes.batches(node, ORDERS).get(batch);
         assertThat(node.stop()).isTrue();
@@ -172,7 +172,7 @@ class VerifyIT {
     }
 
     @Test
-    void whatWasChangedOnADiskIsFoundWhileClientsWrite() throws IOException {
+    void changesOnADiskAreFoundWhileClientsWrite() throws IOException {
         KafkaCluster source = fixture.source();
         try (ContinuousLoad load =
                 ContinuousLoad.start(source.bootstrapServers(), LoadSpec.idempotent("live", 3, 1_000))) {
@@ -259,7 +259,7 @@ class VerifyIT {
     }
 
     @Test
-    void whatTheSourcesCleanerRemovedIsExcusedAndCounted() throws IOException {
+    void recordsThatTheSourcesCleanerRemovedAreExcusedAndCounted() throws IOException {
         KafkaCluster source = fixture.source();
         TopicPartition compacted = new TopicPartition("compacted", 0);
         Records.create(
@@ -272,7 +272,7 @@ class VerifyIT {
                                 "min.compaction.lag.ms", "3600000")));
         long now = System.currentTimeMillis();
         for (int round = 0; round < 4; round++) {
-            // Each lies in a segment of its own, of which the last is never cleaned.
+            // Each is in its own segment, and the last segment is never cleaned.
             long at = now + round * 120_000L;
             Records.write(
                     source,
@@ -320,7 +320,7 @@ class VerifyIT {
     }
 
     @Test
-    void whatItCostsBesideTheCopyIsPrinted() throws IOException {
+    void theCostComparedWithReplicationIsPrinted() throws IOException {
         KafkaCluster source = fixture.source();
         Records.create(source, "bulk", 1, 1);
         TopicPartition bulk = new TopicPartition("bulk", 0);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Copies that are not what the source holds are found while data flow. */
+/** Mirror topics that differ from the source are detected while records are being replicated. */
 @NullMarked
 package io.kmirrord.it.verify;
 

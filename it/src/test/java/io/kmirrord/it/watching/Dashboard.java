@@ -44,7 +44,7 @@ record Dashboard(JsonNode json) {
         }
     }
 
-    /** Returns the panels, with the variables that somebody sees who opens the dashboard. */
+    /** Returns the panels, with the variable values that a user sees on opening the dashboard. */
     List<Panel> panels(Prometheus prometheus) throws IOException {
         Map<String, String> variables = variables(prometheus);
         return json.path("panels")
@@ -59,9 +59,9 @@ record Dashboard(JsonNode json) {
     }
 
     /**
-     * Draws what it shows of the time from one second to another, since 1970.
+     * Draws the dashboard for a time range, in epoch seconds.
      *
-     * @param empty takes the names of queries that gave nothing
+     * @param empty receives the names of the queries that returned nothing
      */
     Svg draw(Prometheus prometheus, long from, long to, Set<String> empty) throws IOException {
         List<Panel> panels = panels(prometheus);
@@ -82,7 +82,7 @@ record Dashboard(JsonNode json) {
         return svg;
     }
 
-    /** Each has a value; where all can be chosen, they are, else the first. */
+    /** Returns a value for each variable: all values if the variable allows that, and otherwise the first. */
     private Map<String, String> variables(Prometheus prometheus) throws IOException {
         Map<String, String> variables = new LinkedHashMap<>(Map.of("__rate_interval", "30s"));
         for (JsonNode variable : json.path("templating").path("list")) {

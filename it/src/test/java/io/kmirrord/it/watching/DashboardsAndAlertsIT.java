@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A mirror that works, seen through a real Prometheus: every panel of the dashboards shows something, and no alert does. */
+/** Monitors a working mirror with a real Prometheus: every dashboard panel shows data, and no alert fires. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("sources")
 final class DashboardsAndAlertsIT {
@@ -80,7 +80,7 @@ final class DashboardsAndAlertsIT {
     private static Prometheus prometheus;
     private static long watchedSince;
 
-    /** The source asks for a client certificate, so that its end is shown too. */
+    /** The source requires a client certificate, so that the certificate's expiry is shown too. */
     @BeforeAll
     static void start() throws IOException {
         Prometheus.assumeThere();
@@ -175,10 +175,10 @@ final class DashboardsAndAlertsIT {
         assertThat(empty(queries)).isEqualTo(EMPTY);
     }
 
-    /** Or they could never fire. */
+    /** An alert without its metrics could never fire. */
     @Test
     @Order(2)
-    void theMetricsOfTheAlertsAreThere() throws IOException {
+    void theMetricsOfTheAlertsExist() throws IOException {
         Map<String, String> metrics = new TreeMap<>();
         for (String query : alerts().values()) {
             METRIC.matcher(query).results().forEach(name -> metrics.put(name.group(), name.group()));
@@ -188,7 +188,7 @@ final class DashboardsAndAlertsIT {
         assertThat(empty(metrics)).isEqualTo(CONDITIONAL);
     }
 
-    /** Their expressions without the time that they wait: an alert that would fire in an hour is wrong too. */
+    /** Evaluates the alerts' expressions without their pending time, because an alert that would fire in an hour is wrong too. */
     @Test
     @Order(3)
     void noAlertIsAboutToFire() throws IOException {
@@ -203,7 +203,7 @@ final class DashboardsAndAlertsIT {
     }
 
     /**
-     * They show a topic that is paused and catches up over a slow line, and then a source that is silent for a while.
+     * They show a topic that is paused and catches up over a slow link, and then a source that is unresponsive for a while.
      * {@code -Dgolden.update=true} writes the pictures for the guides.
      */
     @Test

@@ -26,11 +26,11 @@ record Panel(String dashboard, JsonNode json, Map<String, String> variables) {
     private static final Map<String, String> COLORS = Map.of("green", "#2e9e44", "red", "#c4314b");
 
     /**
-     * Asks Prometheus for one value or for many.
+     * A Prometheus query for one value or for many.
      *
-     * @param name of dashboard, panel and query
-     * @param legend with names of labels in double braces
-     * @param instant only the last value counts
+     * @param name the names of the dashboard, panel and query
+     * @param legend the legend, with label names in double braces
+     * @param instant whether only the last value counts
      */
     record Query(String name, String expression, String legend, boolean instant) {}
 
@@ -47,7 +47,7 @@ record Panel(String dashboard, JsonNode json, Map<String, String> variables) {
                 .toList();
     }
 
-    /** Returns its place in the picture of its dashboard. */
+    /** Returns the panel's position in the picture of its dashboard. */
     Box box() {
         JsonNode place = json.path("gridPos");
         return new Box(
@@ -58,7 +58,7 @@ record Panel(String dashboard, JsonNode json, Map<String, String> variables) {
                 .without(GAP, GAP, GAP, GAP);
     }
 
-    /** Draws it with the lines that its queries gave from one time to another, in seconds since 1970. */
+    /** Draws the panel with the lines that its queries returned for a time range, in epoch seconds. */
     void draw(Svg svg, List<Line> lines, long from, long to) {
         Box box = box();
         svg.box(box, "#ffffff", Svg.PALE);

@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
 
 /** A real Prometheus that scrapes a daemon and has the alert rules that are shipped. Thread-safe. */
 final class Prometheus implements AutoCloseable {
-    /** Between two values of a series. */
+    /** The interval between two values of a series. */
     static final int STEP_SECONDS = 2;
 
     private static final String PROGRAM = "prometheus";
@@ -51,7 +51,7 @@ final class Prometheus implements AutoCloseable {
         this.process = process;
     }
 
-    /** Skips the test where Prometheus is not installed. */
+    /** Skips the test if Prometheus is not installed. */
     static void assumeThere() {
         boolean there = Arrays.stream(System.getenv("PATH").split(":", -1))
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, PROGRAM)));
@@ -59,10 +59,10 @@ final class Prometheus implements AutoCloseable {
     }
 
     /**
-     * Starts it, and waits until it answers.
+     * Starts Prometheus, and waits until it responds.
      *
-     * @param dir of its data and log, created here
-     * @param daemon the address of its metrics
+     * @param dir the directory for its data and log, which this method creates
+     * @param daemon the address of the daemon's metrics
      */
     static Prometheus start(Path dir, String daemon) throws IOException {
         Files.createDirectories(dir);
@@ -105,7 +105,7 @@ final class Prometheus implements AutoCloseable {
         }
     }
 
-    /** Returns the series that an expression gives now; fails if it cannot be evaluated. */
+    /** Returns the series that an expression currently yields; fails if it cannot be evaluated. */
     List<JsonNode> query(String expression) throws IOException {
         return get("query?query=" + encoded(expression))
                 .path("result")
@@ -113,7 +113,7 @@ final class Prometheus implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns what a panel's query gives from one time to another, in seconds since 1970; without lines that hold no number. */
+    /** Returns the result of a panel's query for a time range, in epoch seconds. Lines without a number are omitted. */
     List<Line> lines(Panel.Query query, long from, long to) throws IOException {
         String range = "&start=" + (query.instant() ? to : from) + "&end=" + to + "&step=" + STEP_SECONDS;
         return get("query_range?query=" + encoded(query.expression()) + range)

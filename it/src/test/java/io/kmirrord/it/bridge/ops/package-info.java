@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The operations of the storage bridge, asked through the socket of real brokers. */
+/** The operations of the storage bridge, requested through the socket of real brokers. */
 @NullMarked
 package io.kmirrord.it.bridge.ops;
 
