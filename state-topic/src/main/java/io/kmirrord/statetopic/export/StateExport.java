@@ -30,7 +30,7 @@ import org.apache.kafka.common.Uuid;
 /**
  * The state topic as a file: JSON lines, a header first. Stateless; thread-safe.
  *
- * <p>An export has every record of the view: not those that this release cannot read, which {@link StateStats#unreadable}
+ * <p>An export contains every record of the view. It omits the records that this release cannot read, which {@link StateStats#unreadable}
  * counts.
  */
 public final class StateExport {
@@ -39,7 +39,7 @@ public final class StateExport {
     private StateExport() {}
 
     /**
-     * Writes what the topic holds, after a read to its end. Flushes, and does not close.
+     * Reads the topic to its end and writes its records. Flushes the output but does not close it.
      *
      * @param out written to on the view's thread
      * @param nowMs wall clock
@@ -64,13 +64,13 @@ public final class StateExport {
     }
 
     /**
-     * Reads a whole export, checks it, and writes its records, and last of all that this topic continues the exported one,
-     * so that who acted on that one acts on this one. Heartbeats are left out: they were of their time. The result is
-     * the join of what was there and what was imported. Idempotent. Blocks while it reads the file.
+     * Reads and validates a whole export, then writes its records. The last write marks this topic as the continuation of the exported one,
+     * so that daemons that followed the old topic follow this one. Heartbeats are omitted because they are stale. The result is the join of
+     * the existing and the imported records. Idempotent. Blocks while it reads the file.
      *
-     * @param force also into a topic that is not empty, and from another cluster
+     * @param force also import into a topic that is not empty, and from another cluster
      * @return number of records written; fails with {@link StateTopicException} INVALID, NOT_EMPTY, or those of the writer
-     * @throws StateTopicException INVALID that names the line
+     * @throws StateTopicException INVALID, with the line number
      */
     public static CompletableFuture<Integer> importInto(
             StateTopic topic, StateWriter writer, Reader in, boolean force) {

@@ -14,7 +14,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Writes that outlive a power cut, to files and folders that only their owner reads. Stateless; blocks. */
+/** Writes that survive a power failure, to files and directories that only their owner can read. Stateless; blocks. */
 public final class Durable {
     private static final Set<OpenOption> ANEW =
             Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
@@ -27,7 +27,7 @@ public final class Durable {
         return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions));
     }
 
-    /** Opens a file to write it anew. */
+    /** Opens a file for overwriting. */
     public static FileChannel open(Path file) throws IOException {
         return FileChannel.open(file, ANEW, OWNERS_FILE);
     }
@@ -39,7 +39,7 @@ public final class Durable {
         }
     }
 
-    /** Makes a folder and what is above it up to a root, which are on disk when this returns. */
+    /** Creates a directory and its parents up to a root. They are on disk when this returns. */
     public static void createFolder(Path root, Path folder) throws IOException {
         if (Files.isDirectory(folder)) {
             return;
@@ -50,7 +50,7 @@ public final class Durable {
         }
     }
 
-    /** Writes a small file anew. */
+    /** Creates or overwrites a small file. */
     public static void write(Path file, String text) throws IOException {
         try (FileChannel channel = open(file)) {
             write(channel, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
@@ -58,13 +58,13 @@ public final class Durable {
         }
     }
 
-    /** Gives a file another name in the same folder, at once; a file of that name is replaced. */
+    /** Atomically renames a file within its directory, replacing any file of the new name. */
     public static void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         forceFolder(to.resolveSibling(""));
     }
 
-    /** Makes names that were added to or removed from a folder last. */
+    /** Flushes a directory, so that added and removed entries are durable. */
     public static void forceFolder(Path folder) throws IOException {
         try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             channel.force(true);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Files that must last. */
+/** Durable file writes. */
 @NullMarked
 package io.kmirrord.statetopic.files;
 

@@ -18,10 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bounds the answers that Kafka's clients accept. They allocate what the other side announces, up to 2 GiB, and have no setting
- * for that (KAFKA-4090): the first bytes of a TLS alert announce 352 MB, which ends a daemon by OutOfMemoryError. Brokers bound
- * requests by a number that clients have too, and set to unlimited; it is set here. An idempotent producer starts
- * to connect in its constructor, so its first connection, which goes to the local cluster, can be unlimited. Stateless.
+ * Limits the size of the responses that Kafka's clients accept. They allocate the size that the peer announces, up to 2 GiB, and have no
+ * setting for that (KAFKA-4090): the first bytes of a TLS alert announce 352 MB, which kills a daemon with an OutOfMemoryError. Clients
+ * have the same limit that brokers apply to requests, but leave it unlimited; this class sets it. An idempotent producer starts to connect
+ * in its constructor, so its first connection, which goes to the local cluster, can be unlimited. Stateless.
  */
 public final class AnswerLimit {
     /** Configs of 10,000 topics take about 30 MB. */
@@ -59,7 +59,7 @@ public final class AnswerLimit {
         }
     }
 
-    /** Returns the same client, which closes connections that announce more. */
+    /** Returns the same client, which closes connections that announce a larger response. */
     public static <K, V> KafkaConsumer<K, V> of(KafkaConsumer<K, V> consumer) {
         set(consumer, "delegate", "client", "client", SELECTOR);
         return consumer;

@@ -11,13 +11,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.common.KafkaFuture;
 
-/** Waiting for answers of an Admin client or a producer. Immutable. */
+/** Waits for the responses of an Admin client or a producer. Immutable. */
 public record Answers(StateTopicConfig config, Deadline deadline) {
 
     /**
-     * Waits for an answer.
+     * Waits for a response.
      *
-     * @param what was tried, for the error
+     * @param what the attempted operation, for the error message
      * @throws StateTopicException for any failure
      */
     public <T> T get(Future<T> answer, String what) {
@@ -29,9 +29,9 @@ public record Answers(StateTopicConfig config, Deadline deadline) {
     }
 
     /**
-     * As {@link #get(Future, String)}, for what takes a right.
+     * As {@link #get(Future, String)}, for an operation that requires a permission.
      *
-     * @param right and its resource, such as "DESCRIBE on topic orders"
+     * @param right the permission and its resource, such as "DESCRIBE on topic orders"
      */
     public <T> T get(Future<T> answer, String what, String right) {
         try {
@@ -41,7 +41,7 @@ public record Answers(StateTopicConfig config, Deadline deadline) {
         }
     }
 
-    /** As {@link #get}, for callers to whom some failures are answers. */
+    /** As {@link #get}, for callers that treat some failures as results. */
     public <T> T getRaw(Future<T> answer) throws ExecutionException, TimeoutException {
         try {
             return answer.get(deadline.left().toNanos(), TimeUnit.NANOSECONDS);
@@ -51,7 +51,7 @@ public record Answers(StateTopicConfig config, Deadline deadline) {
         }
     }
 
-    /** The answer as a future that can have a time limit: stages that Kafka clients make refuse one without a word. */
+    /** Returns the response as a future that supports a timeout. The stages that Kafka clients create silently reject one. */
     public static <T> CompletableFuture<T> future(KafkaFuture<T> answer) {
         CompletableFuture<T> future = new CompletableFuture<>();
         KafkaFuture<T> unused = answer.whenComplete((value, problem) -> {

@@ -14,9 +14,9 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Settings of Kafka's clients: those of the caller, below those that correctness depends on. Pure functions. */
+/** Settings of Kafka's clients: the caller's, overridden by those that correctness depends on. Pure functions. */
 public final class ClientSettings {
-    /** Age from which any daemon may abort an open transaction in the state topic, whoever writes it. */
+    /** Age from which any daemon may abort an open transaction in the state topic, regardless of its producer. */
     public static final Duration HANGING_AFTER = Duration.ofSeconds(15);
 
     /**
@@ -34,7 +34,7 @@ public final class ClientSettings {
     private static final int LONG_FETCH_WAIT_MS = 1_500;
     private static final int TRANSACTION_LINGER_MS = 500;
 
-    /** Of other clients with the same file of properties; they would change what ours do. */
+    /** Settings meant for other clients that share the properties file; they would change the behaviour of ours. */
     private static final List<String> NOT_OURS = List.of(
             ConsumerConfig.GROUP_ID_CONFIG,
             ConsumerConfig.GROUP_INSTANCE_ID_CONFIG,
@@ -45,7 +45,7 @@ public final class ClientSettings {
 
     private ClientSettings() {}
 
-    /** Returns the transactional id of a node's writer: its state topic tells installations on one cluster apart. */
+    /** Returns the transactional id of a node's writer: its state topic distinguishes installations on one cluster. */
     public static String transactionalId(StateTopicConfig config, int nodeId) {
         return "kmirrord-" + config.stateTopic() + "-" + nodeId;
     }
@@ -62,8 +62,7 @@ public final class ClientSettings {
         settings.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
         settings.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
-        // A position that the log does not have any more is to be heard of, never to be moved silently
-        // (hazards.md#state-topic-rollback).
+        // An out-of-range position must be reported, never reset silently (hazards.md#state-topic-rollback).
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
         settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
@@ -72,8 +71,8 @@ public final class ClientSettings {
     }
 
     /**
-     * Of a consumer that is closed soon. It ends its fetch sessions only after the fetch requests in flight have returned, which
-     * takes 500 ms by default.
+     * Returns the settings of a short-lived consumer. It ends its fetch sessions only after the fetch requests in flight have returned,
+     * which takes 500 ms by default.
      */
     public static Map<String, Object> briefConsumer(StateTopicConfig config) {
         Map<String, Object> settings = consumer(config);
@@ -82,8 +81,8 @@ public final class ClientSettings {
     }
 
     /**
-     * Of a consumer that stays open. Every daemon polls every leader of the state topic, and most responses are empty. A record ends the
-     * wait immediately, but a partition with a new leader can wait this long for the request in flight.
+     * Returns the settings of a long-lived consumer. Every daemon polls every leader of the state topic, and most responses are empty. A
+     * record ends the wait immediately, but a partition with a new leader can wait this long for the request in flight.
      */
     public static Map<String, Object> lastingConsumer(StateTopicConfig config) {
         Map<String, Object> settings = consumer(config);
@@ -91,7 +90,7 @@ public final class ClientSettings {
         return settings;
     }
 
-    /** Draws the transaction timeout by which a writer knows itself again. */
+    /** Picks a random transaction timeout, by which a writer later recognizes itself. */
     public static int transactionTimeoutMs(RandomGenerator random) {
         return random.nextInt(MIN_TRANSACTION_TIMEOUT_MS, MAX_TRANSACTION_TIMEOUT_MS);
     }
@@ -108,7 +107,7 @@ public final class ClientSettings {
         return settings;
     }
 
-    /** Of a producer whose records wait for a leader for as long as it takes. */
+    /** Returns the settings of a producer whose records wait indefinitely for a leader. */
     public static Map<String, Object> patientProducer(StateTopicConfig config, int nodeId) {
         Map<String, Object> settings = producer(config, "kmirrord-state-writer-" + nodeId);
         settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, Integer.MAX_VALUE);
@@ -124,7 +123,7 @@ public final class ClientSettings {
         return settings;
     }
 
-    /** Of the producer of a mirror's journal, whose client id the storage bridge checks. */
+    /** Returns the settings of the producer of a mirror's journal, whose client id the storage bridge checks. */
     public static Map<String, Object> journalProducer(StateTopicConfig config, String clientId) {
         Map<String, Object> settings = producer(config, clientId);
         settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4");
@@ -133,7 +132,7 @@ public final class ClientSettings {
         return settings;
     }
 
-    /** Figures are worth little when they are late: dropped rather than waited for. */
+    /** Late progress reports have little value, so this producer drops them rather than waits. */
     public static Map<String, Object> progressProducer(StateTopicConfig config) {
         Map<String, Object> settings = producer(config, "kmirrord-progress-writer");
         settings.put(ProducerConfig.ACKS_CONFIG, "1");
@@ -151,7 +150,7 @@ public final class ClientSettings {
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_uncommitted");
         // A record has up to 200 kB.
         settings.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 100);
-        // Retention may overtake the reader: what is gone is too old to matter.
+        // Retention may overtake the reader, but the deleted records are too old to matter.
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         settings.put(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, Math.min(REQUEST_TIMEOUT_MS, timeoutMs(config)));
         settings.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, timeoutMs(config));

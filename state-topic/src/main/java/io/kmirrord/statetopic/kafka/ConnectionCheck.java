@@ -9,15 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the reason why a cluster does not answer Kafka's clients. Stateless; blocks for some seconds at most. */
+/** Finds the reason why a cluster does not respond to Kafka's clients. Stateless; blocks for some seconds at most. */
 public final class ConnectionCheck {
     private ConnectionCheck() {}
 
     /**
      * Tries the addresses of a cluster, one after the other, until one accepts a connection.
      *
-     * @return why no address does, with the address; empty if one does and speaks what the client speaks
-     * @throws StateTopicException LOGIN_REFUSED if one speaks another security protocol than the client
+     * @return why no address does, with the address; empty if one does and uses the client's security protocol
+     * @throws StateTopicException LOGIN_REFUSED if one uses a different security protocol from the client
      */
     public static List<String> explain(StateTopicConfig config) {
         String configured = String.valueOf(config.clientProperties().getOrDefault("security.protocol", "PLAINTEXT"));

@@ -3,14 +3,14 @@ package io.kmirrord.statetopic.kafka;
 
 import java.time.Duration;
 
-/** A moment of the monotonic clock. Immutable. */
+/** A point in time on the monotonic clock. Immutable. */
 public record Deadline(long nanoTime) {
 
     public static Deadline in(Duration timeout) {
         return new Deadline(System.nanoTime() + timeout.toNanos());
     }
 
-    /** Returns the time that is left, 0 once it passed. */
+    /** Returns the remaining time, or 0 after the deadline. */
     public Duration left() {
         return Duration.ofNanos(Math.max(0, nanoTime - System.nanoTime()));
     }

@@ -17,8 +17,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Finds out which {@code security.protocol} a listener of a broker speaks, without logging in. Kafka's clients cannot tell: a
- * listener that speaks another one closes the connection, and they try again until their time is over. Stateless; blocks.
+ * Detects the {@code security.protocol} of a broker's listener, without authenticating. Kafka's clients cannot detect it: a listener with a
+ * different protocol closes the connection, and they retry until they time out. Stateless; blocks.
  */
 public final class ListenerProbe {
     private static final int CONNECT_MS = 1_000;
@@ -28,17 +28,17 @@ public final class ListenerProbe {
     private static final short SASL_HANDSHAKE = 17;
     private static final short VERSION = 1;
     private static final short UNSUPPORTED_SASL_MECHANISM = 33;
-    /** No mechanism has this name: a listener with SASL refuses it, one without refuses the request. */
+    /** No mechanism has this name: a listener with SASL rejects the mechanism, and one without rejects the request. */
     private static final String NO_MECHANISM = "NONE";
 
     private ListenerProbe() {}
 
     /**
-     * Returns what a listener speaks: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL; empty if it is none of them. Brokers log it as a
-     * failed login.
+     * Returns a listener's protocol: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL; empty if it is none of them. Brokers log it as a failed
+     * authentication.
      *
      * @param address host:port
-     * @throws IOException if nothing accepts a connection there
+     * @throws IOException if nothing accepts a connection at the address
      */
     public static Optional<String> protocol(String address) throws IOException {
         try (var socket = connect(address)) {
@@ -55,7 +55,7 @@ public final class ListenerProbe {
             } catch (IOException e) {
                 return Optional.empty();
             }
-            // Without an answer it waits for a certificate of the client.
+            // A listener that does not respond is waiting for a client certificate.
             return Optional.of(hasSasl(socket).orElse(false) ? "SASL_SSL" : "SSL");
         }
     }
@@ -85,7 +85,7 @@ public final class ListenerProbe {
         }
     }
 
-    /** Returns whether the listener has SASL; empty if it does not answer as Kafka does. */
+    /** Returns whether the listener has SASL; empty if it does not respond like a Kafka broker. */
     private static Optional<Boolean> hasSasl(Socket socket) {
         try {
             socket.getOutputStream().write(saslHandshake());
@@ -121,7 +121,7 @@ public final class ListenerProbe {
         out.write(bytes);
     }
 
-    /** Whose certificate it is does not matter to the question, and nothing secret is sent. */
+    /** The certificate's owner is irrelevant to the probe, and nothing secret is sent. */
     private static SSLContext anyCertificate() {
         var trust = new X509TrustManager() {
             @Override

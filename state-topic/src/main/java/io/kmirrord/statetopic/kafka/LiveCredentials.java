@@ -80,7 +80,7 @@ public final class LiveCredentials {
     /**
      * Uses the credentials of other properties for all new connections, and reads their files again. Blocks.
      *
-     * @throws RuntimeException of Kafka's client if it cannot load them; nothing changes then
+     * @throws RuntimeException from Kafka's client if it cannot load them; nothing changes then
      */
     public synchronized void replace(Map<String, Object> properties) {
         Revision next = new Revision(latest.number() + 1, select(properties, true));

@@ -18,16 +18,16 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 public final class Problems {
     private Problems() {}
 
-    /** As the other, for what takes no right of its own. */
+    /** As the other overload, for an operation that requires no specific permission. */
     public static StateTopicException of(Throwable error, String what, StateTopicConfig config) {
         return of(error, what, "a permission; see the brokers' authorizer log", config);
     }
 
     /**
-     * Returns an error with its reason and what to do.
+     * Returns an error with its reason and remedy.
      *
-     * @param what was tried
-     * @param right that it takes, with its resource, such as "READ on topic orders"
+     * @param what the attempted operation
+     * @param right the required permission with its resource, such as "READ on topic orders"
      */
     public static StateTopicException of(Throwable error, String what, String right, StateTopicConfig config) {
         Throwable cause = unwrap(error);
@@ -75,8 +75,8 @@ public final class Problems {
     }
 
     /**
-     * Returns whether the answer about one of several items says something of that one alone. What may pass, is about the
-     * connection, or the cluster's release, is of all of them.
+     * Returns whether the error for one of several items concerns only that item. Transient, connection and unsupported-version errors
+     * concern all items.
      */
     public static boolean isOfOneItem(Throwable cause) {
         return cause instanceof ApiException
@@ -85,7 +85,7 @@ public final class Problems {
                         || cause instanceof UnsupportedVersionException);
     }
 
-    /** Returns the cause within what futures wrap around it. */
+    /** Returns the cause, without the wrapper exceptions of futures. */
     public static Throwable unwrap(Throwable error) {
         Throwable cause = error;
         while ((cause instanceof ExecutionException || cause instanceof CompletionException)

@@ -14,7 +14,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
-/** Topics of a cluster, some of which may not be there. Stateless. */
+/** Describes topics of a cluster, some of which may not exist. Stateless. */
 public final class Topics {
     private Topics() {}
 
@@ -23,7 +23,7 @@ public final class Topics {
         return new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits());
     }
 
-    /** As {@link #describe(Admin, Collection, DescribeTopicsOptions)}, within the client's own limit. */
+    /** As {@link #describe(Admin, Collection, DescribeTopicsOptions)}, within the client's own timeout. */
     public static CompletableFuture<Map<String, TopicDescription>> describe(Admin admin, Collection<String> names) {
         return describe(admin, names, new DescribeTopicsOptions());
     }
@@ -31,7 +31,7 @@ public final class Topics {
     /**
      * Describes topics, by name; those that do not exist are left out. Does not block; completes on the client's thread.
      *
-     * @return fails with what the answer about one of them failed with for another reason
+     * @return fails with any other error that the response has for one of the topics
      */
     public static CompletableFuture<Map<String, TopicDescription>> describe(
             Admin admin, Collection<String> names, DescribeTopicsOptions options) {
@@ -46,11 +46,11 @@ public final class Topics {
     /**
      * Topics that were requested, without those that do not exist.
      *
-     * @param failed why some cannot be described, which says nothing of the others
+     * @param failed the errors of the topics that cannot be described; they do not affect the others
      */
     public record Described(Map<String, TopicDescription> found, Map<String, Throwable> failed) {}
 
-    /** As {@link #describe(Admin, Collection, DescribeTopicsOptions)}, but fails only with what is no single topic's. */
+    /** As {@link #describe(Admin, Collection, DescribeTopicsOptions)}, but fails only with errors that are not specific to one topic. */
     public static CompletableFuture<Described> describeEach(
             Admin admin, Collection<String> names, DescribeTopicsOptions options) {
         Map<String, CompletableFuture<Object>> answers = new TreeMap<>();
@@ -73,7 +73,7 @@ public final class Topics {
                 });
     }
 
-    /** Returns a description, or what is wrong with this topic. */
+    /** Returns the topic's description or its error. */
     private static Object answer(@Nullable TopicDescription topic, @Nullable Throwable problem) {
         if (topic != null) {
             return topic;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Settings of Kafka's clients, waiting for their answers, and what their errors mean. */
+/** Settings of Kafka's clients, waiting for their responses, and interpretation of their errors. */
 @NullMarked
 package io.kmirrord.statetopic.kafka;
 

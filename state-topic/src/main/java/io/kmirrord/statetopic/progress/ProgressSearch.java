@@ -122,7 +122,7 @@ final class ProgressSearch {
         }
     }
 
-    /** Takes a period whole or not at all: a report from its start may be outdated by one that was not read. */
+    /** Reads a period completely or not at all: a report from its start may be outdated by one that was not read. */
     private boolean read(Period period, Deadline deadline) {
         Map<Contents, ConsumerRecord<byte[], byte[]>> snapshots = new HashMap<>();
         NewestReports changes = new NewestReports();
@@ -130,7 +130,8 @@ final class ProgressSearch {
                 && log.scan(period, deadline, record -> {
                     Optional<Contents> contents = Contents.read(record.headers());
                     if (contents.isEmpty()) {
-                        // Of the whole mirror, because any of a daemon's reports shows that its others still hold.
+                        // Decodes the whole mirror, because any of a daemon's reports shows that its others are still
+                        // valid.
                         decode(record, id -> need.topicIds().containsKey(id.mirror()))
                                 .forEach(report -> changes.add(report, record));
                     } else if (!decoded.contains(contents.get())
@@ -155,7 +156,7 @@ final class ProgressSearch {
         return true;
     }
 
-    /** Measures for daemons of earlier releases what later ones measure themselves. Empty if time runs out. */
+    /** Computes the rates for daemons of earlier releases; later releases measure their own. Empty on timeout. */
     private Map<PartitionId, Activity> ratesFromChanges(Deadline patience) {
         Map<PartitionId, Integer> leaderEpochs = new HashMap<>();
         for (NewestReports.Found newest : found.all()) {

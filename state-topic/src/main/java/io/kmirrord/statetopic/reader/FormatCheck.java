@@ -7,8 +7,8 @@ import io.kmirrord.statemachine.view.StateRecord;
 import java.util.Optional;
 
 /**
- * Checks that a topic is in our format: by its first record, or by any other that only kmirrord writes. Who may write to the topic can
- * replace the first one, and must not keep every daemon from starting by that. Pure functions.
+ * Checks that a topic is in kmirrord's format, by its first record or by any other record that only kmirrord writes. A client with write
+ * access can replace the first record, and that must not prevent every daemon from starting. Pure functions.
  */
 final class FormatCheck {
     static final String FORMAT = "kmirrord";
@@ -18,9 +18,9 @@ final class FormatCheck {
     /** Result of the check. */
     enum Verdict {
         OURS,
-        /** Nobody ever wrote to it: the record that says the format is to be written. */
+        /** The topic has never been written to: the format record must be written. */
         NEW,
-        /** Nobody ever wrote to it, and the caller creates nothing. */
+        /** The topic has never been written to, and the caller creates nothing. */
         NOT_SET_UP,
         FOREIGN,
         NEWER
@@ -29,12 +29,12 @@ final class FormatCheck {
     private FormatCheck() {}
 
     /**
-     * Judges the topic.
+     * Evaluates the topic.
      *
-     * @param magic what its view holds as magic
+     * @param magic the format record in its view
      * @param holdsRecords whether its view holds any other record
-     * @param untouched whether every partition ended at offset 0 before the view was read: after it, the ends may
-     *     include a record that the view lacks because another daemon just wrote it
+     * @param untouched whether every partition ended at offset 0 before the view was read. Later end offsets may include a record that the
+     *     view lacks because another daemon has just written it
      */
     static Verdict judge(Optional<RecordValue> magic, boolean holdsRecords, boolean untouched, boolean create) {
         if (holdsRecords) {

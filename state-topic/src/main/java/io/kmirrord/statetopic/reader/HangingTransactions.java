@@ -28,12 +28,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Aborts transactions that a dead daemon left open in the state topic and that their coordinator cannot abort, as too few of
- * its replicas are left. They would hide all later records of their partitions until brokers are back, and a failover with
- * them. Also aborts those whose marker the partition has lost, in a crash of its only in-sync replica or in an unclean election:
- * no coordinator writes that marker again. Never blocks. Thread-safe.
+ * Aborts transactions that a dead daemon left open in the state topic and that their coordinator cannot abort, because too few of its
+ * replicas remain. They would hide all later records of their partitions until brokers return, and so block a failover. Also aborts those
+ * whose marker the partition has lost, in a crash of its only in-sync replica or in an unclean election: no coordinator writes that marker
+ * again. Never blocks. Thread-safe.
  *
- * @param timeoutMs of each question
+ * @param timeoutMs of each request
  */
 record HangingTransactions(Admin admin, String topic, int timeoutMs) {
     private static final Logger LOG = LoggerFactory.getLogger(HangingTransactions.class);
@@ -46,16 +46,16 @@ record HangingTransactions(Admin admin, String topic, int timeoutMs) {
             TransactionState.EMPTY);
 
     /**
-     * Aborts those for which their coordinators owe no marker. Others may have been committed: their coordinators complete them.
+     * Aborts the transactions for which their coordinators owe no marker. Others may have been committed: their coordinators complete them.
      *
-     * @param oldEnds end offsets by partition, seen longer ago than a transaction may take. A transaction that began at or
-     *     above one is skipped: its writer may be alive, and Kafka would acknowledge its commit although it was aborted
+     * @param oldEnds end offsets by partition, seen longer ago than a transaction may take. A transaction that started at or above one is
+     *     skipped: its writer may be alive, and Kafka would acknowledge its commit although it was aborted
      * @return never fails
      */
     CompletableFuture<Void> abort(Map<Integer, Long> oldEnds) {
         return open(oldEnds)
                 .thenCompose(first -> withoutMarkerDue(first)
-                        // Listing waits for dead brokers. Meanwhile a producer may have begun its next transaction.
+                        // Listing waits for dead brokers. Meanwhile a producer may have started its next transaction.
                         .thenCompose(ids -> ids.isEmpty()
                                 ? CompletableFuture.<Void>completedFuture(null)
                                 : open(oldEnds).thenCompose(second -> abort(first, second, ids))))
@@ -69,7 +69,7 @@ record HangingTransactions(Admin admin, String topic, int timeoutMs) {
                 });
     }
 
-    /** Returns the producers with an old open transaction. A partition that does not answer waits for the next check. */
+    /** Returns the producers with an old open transaction. A partition that does not respond waits for the next check. */
     private CompletableFuture<Map<TopicPartition, List<ProducerState>>> open(Map<Integer, Long> oldEnds) {
         List<TopicPartition> names = oldEnds.keySet().stream()
                 .map(partition -> new TopicPartition(topic, partition))
@@ -93,7 +93,7 @@ record HangingTransactions(Admin admin, String topic, int timeoutMs) {
                 .toList();
     }
 
-    /** Returns the producers for which no marker is due, as far as coordinators answer. */
+    /** Returns the producers for which no marker is due, according to the coordinators that respond. */
     private CompletableFuture<Set<Long>> withoutMarkerDue(Map<TopicPartition, List<ProducerState>> open) {
         Set<Long> ids = open.values().stream()
                 .flatMap(List::stream)
@@ -115,7 +115,7 @@ record HangingTransactions(Admin admin, String topic, int timeoutMs) {
                 });
     }
 
-    /** Dead brokers do not answer, and coordinate nothing. */
+    /** Dead brokers do not respond, and coordinate nothing. */
     private static CompletableFuture<List<TransactionListing>> allOf(
             Collection<KafkaFuture<Collection<TransactionListing>>> answers) {
         CompletableFuture<List<TransactionListing>> all = CompletableFuture.completedFuture(List.of());

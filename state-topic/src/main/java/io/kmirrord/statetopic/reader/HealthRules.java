@@ -12,13 +12,13 @@ import java.util.TreeSet;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Judges what was seen of the topic (hazards.md#state-topic-rollback, hazards.md#lost-state-topic). No clock, no I/O.
- * Confined to one thread.
+ * Evaluates observations of the topic (hazards.md#state-topic-rollback, hazards.md#lost-state-topic). No clock, no I/O. Confined to one
+ * thread.
  *
- * <p>LOST is final, so several checks must confirm a suspected loss. Different brokers may answer them. Until then the
- * view is UNREACHABLE. A partition that does not answer, or whose records are not read, makes it UNREACHABLE only after
- * longer than an election or the transaction of a dead writer takes. One without a leader is no reason to stop: with
- * few brokers left some have none, and a failover must go on with the others.
+ * <p>LOST is final, so several checks must confirm a suspected loss. Different brokers may respond to them. Until then the view is
+ * UNREACHABLE. A partition that does not respond, or whose records are not read, makes it UNREACHABLE only after a longer time than an
+ * election or a dead writer's transaction takes. A leaderless partition is no reason to stop: when few brokers remain, some partitions have
+ * no leader, and a failover must continue with the others.
  */
 final class HealthRules {
     private static final int CHECKS = 5;
@@ -41,10 +41,10 @@ final class HealthRules {
     private int doubts;
 
     /**
-     * Begins healthy.
+     * Starts in the healthy state.
      *
      * @param firstStarts log start offsets of all partitions when the topic was opened
-     * @param patienceMs how long a partition may stay unanswered or unread
+     * @param patienceMs how long a partition may stay unresponsive or unread
      */
     HealthRules(String topic, Uuid expected, Map<Integer, Long> firstStarts, long patienceMs) {
         this.topic = topic;
@@ -53,7 +53,7 @@ final class HealthRules {
         this.patienceMs = patienceMs;
     }
 
-    /** Takes note that the consumer's position does not exist any more: the next check that is answered decides why. */
+    /** Records that the consumer's position no longer exists. The next check that gets a response determines the reason. */
     void positionVanished(String text) {
         vanished = text;
     }
@@ -67,7 +67,7 @@ final class HealthRules {
         return health;
     }
 
-    /** Returns end offsets, by partition, that have stayed unread for so long: an open transaction hides them. */
+    /** Returns end offsets, by partition, that have stayed unread for the given time: an open transaction hides them. */
     Map<Integer, Long> hidden(long nowMs, long forMs) {
         Map<Integer, Long> hidden = new HashMap<>();
         unreadEnds.forEach((partition, ends) -> {
@@ -142,8 +142,8 @@ final class HealthRules {
     }
 
     /**
-     * A leader that was deposed and has not heard of it answers like this too. The consumer knows leader epochs: what it
-     * says is certain, see {@link #positionVanished}.
+     * A deposed leader that is unaware of the election responds like this too. The consumer knows leader epochs, so its report is
+     * conclusive; see {@link #positionVanished}.
      */
     private String shorter(TopicObservation seen) {
         for (var end : new TreeMap<>(seen.ends()).entrySet()) {
@@ -163,7 +163,7 @@ final class HealthRules {
             Long end = seen.ends().get(partition);
             long read = seen.readBefore().getOrDefault(partition, 0L);
             if (seen.leaderless().contains(partition)) {
-                // Nobody writes there, so that what was read of it stays true.
+                // A leaderless partition gets no writes, so the records read from it stay current.
                 waits.remove(partition);
                 continue;
             }

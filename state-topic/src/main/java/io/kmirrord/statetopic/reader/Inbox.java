@@ -7,7 +7,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Tasks for the view's thread. Thread-safe to fill; emptied by that thread alone. */
+/** Tasks for the view's thread. Adding is thread-safe; only that thread removes tasks. */
 final class Inbox {
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
 
@@ -15,14 +15,14 @@ final class Inbox {
         tasks.add(task);
     }
 
-    /** Runs what is there. */
+    /** Runs the queued tasks. */
     void drain() {
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
             task.run();
         }
     }
 
-    /** Waits until there is something, for a time at most, and runs what is there. Returns at once when interrupted. */
+    /** Waits up to the given time for a task, then runs the queued tasks. Returns immediately when interrupted. */
     void await(Duration time) {
         @Nullable Runnable first;
         try {

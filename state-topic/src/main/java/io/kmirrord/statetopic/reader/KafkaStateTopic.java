@@ -78,7 +78,7 @@ final class KafkaStateTopic implements StateTopic {
         }
     }
 
-    /** A task may run after the close, or not at all: either way its answer must come. */
+    /** A task may run after the close, or not at all: either way its future must complete. */
     private void execute(CompletableFuture<?> answer, Runnable task) {
         thread.execute(() -> {
             if (closed) {

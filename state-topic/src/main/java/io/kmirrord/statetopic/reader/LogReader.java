@@ -18,14 +18,14 @@ import org.apache.kafka.common.errors.WakeupException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads all partitions. Confined to the view's thread, but for {@link #wakeup} and {@link #read}. */
+/** Reads all partitions. Confined to the view's thread, except for {@link #wakeup} and {@link #read}. */
 final class LogReader implements AutoCloseable {
 
     /**
      * Records and state of one poll.
      *
-     * @param vanished why the position cannot be read any more, for good
-     * @param failure what else went wrong, and may pass
+     * @param vanished why the position is permanently unreadable
+     * @param failure any other error, which may be transient
      */
     record Turn(
             Iterable<ConsumerRecord<byte[], byte[]>> records,
@@ -54,7 +54,7 @@ final class LogReader implements AutoCloseable {
         read.putAll(starts);
     }
 
-    /** Next offset to read, by partition: aborted records and markers before it were passed. A live view. */
+    /** Next offset to read, by partition: aborted records and markers before it were skipped. A live view. */
     Map<Integer, Long> read() {
         return read;
     }
@@ -64,19 +64,19 @@ final class LogReader implements AutoCloseable {
         return !read.isEmpty();
     }
 
-    /** Ends the turn that is under way, or the next one. */
+    /** Ends the current poll, or the next one. */
     void wakeup() {
         consumer.wakeup();
     }
 
-    /** Reads, and waits for the time given at most if there is nothing. */
+    /** Polls, waiting up to the given time if there are no records. */
     Turn turn(Duration time) {
         try {
             return new Turn(consumer.poll(time), Optional.empty(), Optional.empty());
         } catch (WakeupException e) {
             return Turn.nothing();
         } catch (OffsetOutOfRangeException e) {
-            // With LogTruncationException, which is one: the log does not have what was read
+            // Includes the subclass LogTruncationException: the log no longer has records that were read
             // (hazards.md#state-topic-rollback).
             return new Turn(List.of(), Optional.of(vanished(e)), Optional.empty());
         } catch (InterruptException e) {
@@ -97,14 +97,14 @@ final class LogReader implements AutoCloseable {
         return text.substring(0, text.length() - 1);
     }
 
-    /** Notes how far was read; to be called once what a turn brought has been taken. */
+    /** Records the consumer's positions. Call it after the records of a poll have been applied. */
     void advance() {
         for (TopicPartition partition : consumer.assignment()) {
             try {
                 read.put(partition.partition(), consumer.position(partition, Duration.ZERO));
             } catch (KafkaException e) {
-                // Its position is being checked against a new leader, which may refuse: the next turn shows what comes
-                // of it.
+                // Its position is being validated against a new leader, which may reject it. The next poll shows the
+                // outcome.
                 LOG.debug("No position of {} now", partition, e);
             }
         }

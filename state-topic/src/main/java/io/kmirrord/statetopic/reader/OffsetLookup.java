@@ -15,12 +15,12 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * Asks for offsets of a topic that exists. A broker that lags behind the metadata, as right after the topic was made,
- * denies that it does, and Kafka's Admin client takes its word (PartitionLeaderStrategy): what was denied is requested
- * again until the deadline. Never blocks. Thread-safe.
+ * Requests offsets of a topic that exists. A broker that lags behind the metadata, for example right after the topic was created, reports
+ * it as unknown, and Kafka's Admin client does not retry (PartitionLeaderStrategy). Such partitions are requested again until the deadline.
+ * Never blocks. Thread-safe.
  *
- * <p>A request that timed out is repeated too. When a log directory fails, the Admin client retries on the former leader, and only
- * the timeout makes it look up the new one.
+ * <p>A request that timed out is repeated too. When a log directory fails, the Admin client retries on the former leader, and only the
+ * timeout makes it look up the new one.
  */
 final class OffsetLookup {
     private final Function<Collection<Integer>, Map<Integer, CompletableFuture<Long>>> cluster;
@@ -29,8 +29,8 @@ final class OffsetLookup {
     private final Map<Integer, CompletableFuture<Long>> answers;
 
     /**
-     * @param cluster asks for the offsets of partitions, each of which answers or fails on its own
-     * @param pause runs what it is given after a while
+     * @param cluster requests the offsets of partitions, each of which succeeds or fails independently
+     * @param pause runs a task after a delay
      */
     OffsetLookup(
             Function<Collection<Integer>, Map<Integer, CompletableFuture<Long>>> cluster,
@@ -44,7 +44,7 @@ final class OffsetLookup {
                 .collect(Collectors.toUnmodifiableMap(partition -> partition, partition -> new CompletableFuture<>()));
     }
 
-    /** Asks; to be called once. Each partition answers, or fails, on its own. */
+    /** Starts the lookup; call it once. Each partition succeeds or fails independently. */
     Map<Integer, CompletableFuture<Long>> ask() {
         ask(answers.keySet());
         return answers;

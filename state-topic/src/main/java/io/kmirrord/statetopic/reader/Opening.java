@@ -50,13 +50,13 @@ public final class Opening {
     private final Answers answers;
     private final CompletableFuture<StateTopic> opened = new CompletableFuture<>();
 
-    /** The purpose of an opening; see the methods of {@link io.kmirrord.statetopic.client.StateClients}. */
+    /** The purpose for which the topic is opened; see the methods of {@link io.kmirrord.statetopic.client.StateClients}. */
     public enum Use {
         LASTING,
-        /** Without replaced heartbeats and partition states, as the following ones. */
+        /** Skips superseded heartbeats and partition states, as do the following uses. */
         CURRENT,
         BRIEF,
-        /** Brief, and without the partitions that have no leader. */
+        /** Short-lived, and skips the partitions that have no leader. */
         READABLE
     }
 
@@ -83,7 +83,7 @@ public final class Opening {
         }
     }
 
-    /** Kafka's clients do not know why a listener that speaks another security protocol does not answer them. */
+    /** Kafka's clients cannot report that a listener does not respond because it uses another security protocol. */
     private StateTopicException explained(StateTopicException failure) {
         // The probe would bypass an address map.
         if (failure.reason() == Reason.UNREACHABLE
@@ -132,7 +132,7 @@ public final class Opening {
                     if (Thread.currentThread().isInterrupted()) {
                         throw e;
                     }
-                    // Without this thread the daemon would hear of no stop any more.
+                    // Without this thread the daemon would miss all further stop requests.
                     LOG.error("Failed to read topic {}; retrying in one second", config.stateTopic(), e);
                     LockSupport.parkNanos(AGAIN.toNanos());
                 }
@@ -178,8 +178,8 @@ public final class Opening {
             StateTopic client, ViewThread thread, RecordIntake intake, TopicMonitor monitor, Set<Integer> partitions) {
         boolean untouched = false;
         if (magic(intake).isEmpty() && !intake.holdsRecords()) {
-            // Asked before the next read: what another daemon writes after this question is read or not, and proves
-            // nothing.
+            // Requested before the next read: a record that another daemon writes after this request may or may not be
+            // read, and proves nothing.
             untouched = offsets(monitor, partitions, OffsetSpec.latest()).values().stream()
                     .allMatch(end -> end == 0);
             readAll(client, thread);
@@ -218,7 +218,7 @@ public final class Opening {
         return intake.view().get(FormatCheck.RECORD.key());
     }
 
-    /** Several daemons may do so at once: they write the same. */
+    /** Several daemons may do this concurrently: they write the same record. */
     private void writeFormat() {
         StateCodec codec = new StateCodec();
         try (Producer<byte[], byte[]> producer = RoutedClients.producer(ClientSettings.plainProducer(config))) {

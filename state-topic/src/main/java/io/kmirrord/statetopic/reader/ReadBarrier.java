@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A read to the end that somebody waits for. Confined to the view's thread. */
+/** A pending request to read to the end of the topic. Confined to the view's thread. */
 final class ReadBarrier {
     private final boolean ledOnly;
     private final Set<Integer> unknown;
@@ -18,10 +18,10 @@ final class ReadBarrier {
     private final long deadlineMs;
 
     /**
-     * Begins without targets.
+     * Starts without target offsets.
      *
      * @param ledOnly partitions without a leader are not waited for
-     * @param whenDone called once, with null when all is read
+     * @param whenDone called once, with null when everything has been read
      */
     ReadBarrier(
             Set<Integer> partitions,
@@ -40,7 +40,7 @@ final class ReadBarrier {
         }
     }
 
-    /** Takes note of partitions that had no leader at some time since this began. */
+    /** Records partitions that had no leader at some time since this barrier was created. */
     void leaderless(Set<Integer> partitions) {
         if (ledOnly) {
             unknown.removeAll(partitions);
@@ -61,7 +61,7 @@ final class ReadBarrier {
         return nowMs >= deadlineMs;
     }
 
-    /** Returns what is not read yet. */
+    /** Describes the partitions that have not been read to their end yet. */
     String missing(Map<Integer, Long> read) {
         StringBuilder text = new StringBuilder();
         targets.forEach((partition, offset) -> text.append("partition ")

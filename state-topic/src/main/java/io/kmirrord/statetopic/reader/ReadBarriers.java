@@ -12,13 +12,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The reads to the end that are waited for. Confined to the view's thread; no clock, no I/O.
+ * The pending requests to read to the end of the topic. Confined to the view's thread; no clock, no I/O.
  *
- * <p>Each partition has at most one end offset request in flight. Barriers that come meanwhile share the next one. So
- * thousands of barriers cost few requests, and a partition that does not answer delays only its own barriers.
+ * <p>Each partition has at most one end offset request in flight. Barriers that arrive meanwhile share the next one. So thousands of
+ * barriers cost few requests, and a partition that does not respond delays only its own barriers.
  *
- * <p>The end requested is the HW, not the LSO: a transaction whose commit was acknowledged may have its markers still on
- * their way, and the LSO is below it. The reader, which reads committed records only, passes the HW once they arrived.
+ * <p>The end requested is the HW, not the LSO: a transaction whose commit was acknowledged may still have markers in flight, and the LSO is
+ * below it. The reader, which reads committed records only, passes the HW once the markers have arrived.
  */
 final class ReadBarriers {
     private final Map<Integer, List<ReadBarrier>> next = new HashMap<>();
@@ -31,7 +31,7 @@ final class ReadBarriers {
                 next.computeIfAbsent(partition, p -> new ArrayList<>()).add(barrier));
     }
 
-    /** Returns the partitions to ask for their ends now; each is answered by {@link #answered} or {@link #refused}. */
+    /** Returns the partitions whose end offsets to request now. Each result is reported through {@link #answered} or {@link #refused}. */
     Set<Integer> toAsk() {
         Set<Integer> ask = new TreeSet<>(next.keySet());
         ask.removeAll(requested.keySet());
@@ -58,7 +58,7 @@ final class ReadBarriers {
         }
     }
 
-    /** Ends the wait for partitions without a leader: callers that need them fail at once. */
+    /** Ends the wait for partitions without a leader: callers that need them fail immediately. */
     void leaderless(List<ReadBarrier> waiting, Set<Integer> partitions) {
         for (ReadBarrier barrier : waiting) {
             barrier.leaderless(partitions);
@@ -73,12 +73,12 @@ final class ReadBarriers {
         }
     }
 
-    /** Returns those that are open now. */
+    /** Returns the pending barriers. */
     List<ReadBarrier> open() {
         return List.copyOf(open);
     }
 
-    /** Ends the barriers that are reached, or too late. */
+    /** Completes the barriers that have been reached or have timed out. */
     void check(Map<Integer, Long> read, long nowMs) {
         for (ReadBarrier barrier : List.copyOf(open)) {
             if (barrier.reached(read)) {

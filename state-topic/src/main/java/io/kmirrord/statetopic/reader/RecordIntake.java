@@ -21,9 +21,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Decodes consumed records and applies them to the view. Confined to the view's thread, but for the counters. */
+/** Decodes consumed records and applies them to the view. Confined to the view's thread, except for the counters. */
 final class RecordIntake {
-    /** Starts of the keys that have one writer, so that their last record is the newest. Keys have one canonical form. */
+    /** Prefixes of the keys that have one writer, so that their last record is the newest. Keys have one canonical form. */
     private static final List<byte[]> ONE_WRITER = Stream.of("Heartbeat", "MirrorPartitionState")
             .map(type -> ("{\"type\":\"" + type + "\",").getBytes(StandardCharsets.UTF_8))
             .toList();
@@ -47,12 +47,12 @@ final class RecordIntake {
         return skipped;
     }
 
-    /** Returns whether any record but the one that says the format is kmirrord's. */
+    /** Returns whether any record other than the format record is kmirrord's. */
     boolean holdsRecords() {
         return view.records().stream().anyMatch(record -> !(record.key() instanceof RecordKey.Magic));
     }
 
-    /** Returns what could be read, in order; the view contains it. */
+    /** Returns the records that could be decoded, in order; the view contains them. */
     List<StateRecord> take(Iterable<ConsumerRecord<byte[], byte[]>> records) {
         List<Taken> all = new ArrayList<>();
         records.forEach(record -> all.add(new Taken(record, decode(record))));
@@ -116,7 +116,8 @@ final class RecordIntake {
                 : record.partition();
         return expected == record.partition()
                 ? decoded
-                // Readers that wait for its own partition would not see it, and no tombstone would end it.
+                // Readers that wait for the correct partition would not see the record, and no tombstone would delete
+                // it.
                 : new Decoded.Unreadable(Decoded.Cause.MALFORMED, "its key belongs in partition " + expected);
     }
 }

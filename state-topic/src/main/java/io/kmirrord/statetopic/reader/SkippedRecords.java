@@ -15,12 +15,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records of the state topic that cannot be used: named in the log once, by their key, and kept for operators until a tombstone
- * ends them. Those of a later release are named once for all. Confined to the view's thread, but for its getters.
+ * Tracks unusable records of the state topic. Each is logged once, by its key, and kept for operators until a tombstone deletes it. Records
+ * of a later release share one log line. Confined to the view's thread, except for its getters.
  */
 final class SkippedRecords {
     private static final Logger LOG = LoggerFactory.getLogger(SkippedRecords.class);
-    /** Somebody may write millions. */
+    /** A client could write millions of such records. */
     private static final int MOST = 20;
 
     private final AtomicLong count = new AtomicLong();
@@ -28,17 +28,17 @@ final class SkippedRecords {
     private final Map<String, String> byKey = new LinkedHashMap<>();
     private volatile List<String> texts = List.of();
 
-    /** Returns how many were read, ones that are gone by now included. */
+    /** Returns the number of skipped records, including those deleted since. */
     long count() {
         return count.get();
     }
 
-    /** Returns where those that are still there lie and why they are skipped, up to 20. */
+    /** Returns the location of up to 20 skipped records that still exist, and why they are skipped. */
     List<String> texts() {
         return texts;
     }
 
-    /** Takes note of a record that can be used: it replaced what was skipped under its key. */
+    /** Registers a usable record, which replaces any skipped record with its key. */
     void used(ConsumerRecord<byte[], byte[]> record) {
         if (!byKey.isEmpty()) {
             end(place(record));
@@ -60,7 +60,7 @@ final class SkippedRecords {
         return record.partition() + " " + name(record);
     }
 
-    /** Takes note of a record that cannot be used; a tombstone is always one that can. */
+    /** Registers an unusable record; a tombstone is always usable. */
     void skip(ConsumerRecord<byte[], byte[]> record, Decoded.Unreadable why) {
         String place = place(record);
         if (record.value() == null) {

@@ -14,9 +14,8 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Remembers over restarts which state topic was acted on, in a file per cluster and name: another topic of that name
- * knows nothing of the states that the logs are in (hazards.md#lost-state-topic). Daemons may share the file. Confined
- * to one thread.
+ * Remembers across restarts which state topic the daemon acted on, in a file per cluster and name: another topic of that name knows nothing
+ * of the states that the logs are in (hazards.md#lost-state-topic). Daemons may share the file. Confined to one thread.
  */
 public final class TopicMemory {
     private final Path file;
@@ -35,10 +34,10 @@ public final class TopicMemory {
     }
 
     /**
-     * Makes sure that a topic is the remembered one, or was restored from it, and remembers it.
+     * Verifies that a topic is the remembered one, or was restored from it, and remembers it.
      *
      * @param restoredFrom whether an export of that topic was imported into this one
-     * @throws StateTopicException LOST if it is another one; INVALID if the file cannot be used
+     * @throws StateTopicException LOST if it is a different topic; INVALID if the file cannot be used
      */
     void meet(Uuid present, Predicate<Uuid> restoredFrom) {
         try {
@@ -79,7 +78,7 @@ public final class TopicMemory {
         }
     }
 
-    /** Whole or not at all, and on disk before anything is done for the topic. */
+    /** The write is atomic, and on disk before the daemon acts on the topic. */
     private void remember(Uuid id) throws IOException {
         Path absolute = file.toAbsolutePath();
         Path written = Files.createTempFile(Files.createDirectories(absolute.getParent()), topic, ".tmp");

@@ -28,7 +28,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 
-/** Asks the cluster about the topic, never blocking. Thread-safe. */
+/** Queries the cluster about the topic without blocking. Thread-safe. */
 final class TopicMonitor {
     private static final Executor PAUSE = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
 
@@ -44,7 +44,7 @@ final class TopicMonitor {
     }
 
     /**
-     * Checks the topic. Never fails: a failure is in what it returns.
+     * Checks the topic. Never fails: the result contains any failure.
      *
      * @param read next offset to read, by partition
      */
@@ -60,7 +60,7 @@ final class TopicMonitor {
     private CompletableFuture<TopicObservation> check(TopicDescription topic, Map<Integer, Long> before) {
         Set<Integer> leaderless = leaderless(topic);
         Set<Integer> requested = new HashSet<>(before.keySet());
-        // They would not answer before the time is up.
+        // They would not respond before the timeout.
         requested.removeAll(leaderless);
         return offsets(requested, OffsetSpec.earliest())
                 .thenCombine(
@@ -76,7 +76,7 @@ final class TopicMonitor {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Returns the offsets of the partitions that answer. Those of partitions that do not are left out. */
+    /** Returns the offsets of the partitions that respond, and omits the others. */
     private CompletableFuture<Map<Integer, Long>> offsets(Set<Integer> partitions, OffsetSpec spec) {
         Map<Integer, Long> offsets = new ConcurrentHashMap<>();
         return CompletableFuture.allOf(listOffsets(partitions, spec, checkTimeoutMs).entrySet().stream()
@@ -88,7 +88,7 @@ final class TopicMonitor {
                 .thenApply(done -> Map.copyOf(offsets));
     }
 
-    /** Asks for offsets that are below the HW; each partition answers, or fails, on its own. */
+    /** Requests offsets that are below the HW; each partition succeeds or fails independently. */
     Map<Integer, CompletableFuture<Long>> listOffsets(Collection<Integer> partitions, OffsetSpec spec) {
         Deadline deadline = Deadline.in(config.timeout());
         return new OffsetLookup(
@@ -139,7 +139,7 @@ final class TopicMonitor {
                 .thenApply(found -> Optional.ofNullable(found.get(name)));
     }
 
-    /** Returns why the topic was not read, with the right that is missing if it is that. */
+    /** Returns why the topic was not read, including the missing permission if that is the cause. */
     String unread(Throwable error) {
         String topic = config.stateTopic();
         return String.valueOf(Problems.of(error, "reading topic " + topic, "READ on topic " + topic, config)

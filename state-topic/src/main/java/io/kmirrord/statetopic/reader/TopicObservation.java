@@ -9,12 +9,12 @@ import org.apache.kafka.common.Uuid;
 /**
  * Result of one check of the topic. Immutable.
  *
- * @param failure why the cluster did not answer; empty if it answered
+ * @param failure why the cluster did not respond; empty if it responded
  * @param id of the topic of that name, empty if there is none
- * @param leaderless partitions without a leader: nobody writes there
- * @param readBefore next offset to read, by partition, when the check began
- * @param starts log start offsets of the partitions that answered
- * @param ends HW of the partitions that answered
+ * @param leaderless partitions without a leader, which get no writes
+ * @param readBefore next offset to read, by partition, when the check started
+ * @param starts log start offsets of the partitions that responded
+ * @param ends HW of the partitions that responded
  */
 record TopicObservation(
         String failure,

@@ -23,9 +23,7 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs the thread that owns the view of the state topic. Confined to it, but for {@link #execute} and {@link #health}.
- */
+/** Runs the thread that owns the view of the state topic. Confined to it, except for {@link #execute} and {@link #health}. */
 final class ViewThread {
     private static final Logger LOG = LoggerFactory.getLogger(ViewThread.class);
     private static final Duration POLL = Duration.ofMillis(250);
@@ -52,7 +50,7 @@ final class ViewThread {
     private long nextCheckMs;
     private long nextAbortMs;
 
-    /** @param transactions aborts those that dead daemons left open; empty for who does not act on the topic */
+    /** @param transactions aborts the transactions that dead daemons left open; empty for clients that do not act on the topic */
     ViewThread(
             LogReader reader,
             TopicMonitor monitor,
@@ -83,7 +81,7 @@ final class ViewThread {
         return leaderless;
     }
 
-    /** Has a task run on the view's thread, soon. */
+    /** Schedules a task on the view's thread. */
     void execute(Runnable task) {
         inbox.add(task);
         reader.wakeup();
@@ -106,7 +104,7 @@ final class ViewThread {
         }
     }
 
-    /** Runs the tasks that wait, reads for a moment, and checks the topic from time to time. */
+    /** Runs the queued tasks, polls briefly, and periodically checks the topic. */
     void turn() {
         inbox.drain();
         if (vanished || health.state() == Health.State.LOST) {
@@ -148,7 +146,7 @@ final class ViewThread {
         turn.failure().map(monitor::unread).ifPresentOrElse(this::failed, () -> lastFailure = "");
     }
 
-    /** Returns why the last turn was not allowed to read. */
+    /** Returns the authorization error of the last poll, if any. */
     Optional<AuthorizationException> refusal() {
         return refusal;
     }
@@ -181,7 +179,7 @@ final class ViewThread {
 
     private void check() {
         checking = true;
-        // Later ones may wait for what a new leader has taken meanwhile.
+        // Later barriers may wait for records that a new leader has accepted meanwhile.
         List<ReadBarrier> waiting = barriers.open();
         CompletableFuture<Void> unused = monitor.check(reader.read())
                 .thenAccept(seen -> execute(() -> {
@@ -235,7 +233,7 @@ final class ViewThread {
         }
     }
 
-    /** Fails pending requests; questions that still wait in the inbox find out by themselves. */
+    /** Fails pending requests. Requests that are still in the inbox detect the failure when they run. */
     void end(StateTopicException why) {
         inbox.drain();
         barriers.failAll(why);

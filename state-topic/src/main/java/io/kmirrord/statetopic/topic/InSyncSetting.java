@@ -14,11 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives a topic of an earlier release the min.insync.replicas of today.
+ * Updates a topic of an earlier release to the current min.insync.replicas.
  *
- * <p>Each change of this setting makes the controller forget which replicas may lead a partition that has none in sync
- * (eligible leader replicas, KIP-966): such a partition then stays without a leader for good. So it is changed only while all
- * replicas of the topic are in sync, when there is nothing to forget.
+ * <p>Each change of this setting makes the controller forget which replicas may lead a partition that has none in sync (eligible leader
+ * replicas, KIP-966): such a partition then stays leaderless permanently. So it is changed only while all replicas of the topic are in
+ * sync, when there is nothing to forget.
  */
 final class InSyncSetting {
     private static final Logger LOG = LoggerFactory.getLogger(InSyncSetting.class);
@@ -31,7 +31,7 @@ final class InSyncSetting {
         this.answers = answers;
     }
 
-    /** Returns whether a change now does no harm. Pure. */
+    /** Returns whether a change is safe now. Pure. */
     static boolean isHarmless(TopicDescription topic) {
         return topic.partitions().stream()
                 .allMatch(partition -> partition.leader() != null

@@ -14,10 +14,10 @@ final class MoreReplicas {
     private MoreReplicas() {}
 
     /**
-     * Returns the new replicas of the partitions that are to get more, present ones first, so that leaders stay.
+     * Returns the new assignments of the partitions that gain replicas. Existing replicas come first, so that leaders do not change.
      *
      * @param present replicas by partition
-     * @param brokers that run now
+     * @param brokers the live brokers
      */
     static Map<Integer, List<Integer>> plan(
             Map<Integer, List<Integer>> present, Collection<Integer> brokers, int replicas) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
 
 /**
- * Clusters that mirror natively own the topic's name and write binary records to it (hazards.md#native-mirroring). Pure
+ * Detects clusters that mirror natively, which own the topic's name and write binary records to it (hazards.md#native-mirroring). Pure
  * functions.
  */
 final class NativeMirroring {

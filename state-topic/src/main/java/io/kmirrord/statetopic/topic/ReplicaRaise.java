@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives a topic that was created on a smaller cluster the replicas that it can have now
- * (hazards.md#state-topic-rollback). Several may do it at once: the last plan wins, and each is good.
+ * Raises the replication factor of a topic that was created on a smaller cluster (hazards.md#state-topic-rollback). Several clients may do
+ * so concurrently: the last plan wins, and each plan is valid.
  */
 final class ReplicaRaise {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRaise.class);

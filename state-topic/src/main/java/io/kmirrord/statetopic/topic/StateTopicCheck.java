@@ -9,10 +9,10 @@ import java.util.Optional;
 import org.apache.kafka.common.config.TopicConfig;
 
 /**
- * Finds what is wrong with a topic that exists. Immutable.
+ * The problems of an existing topic. Immutable.
  *
- * @param refusal why it must not be used, and what to do
- * @param warnings what makes it weaker than it should be, and what to do
+ * @param refusal why the topic must not be used, and the remedy
+ * @param warnings settings that are weaker than recommended, and the remedies
  */
 record StateTopicCheck(Optional<String> refusal, List<String> warnings) {
     StateTopicCheck {
@@ -53,7 +53,7 @@ record StateTopicCheck(Optional<String> refusal, List<String> warnings) {
         return new StateTopicCheck(Optional.empty(), warnings);
     }
 
-    /** Checks the progress topic: nothing is decided by it, so nothing is refused. */
+    /** Checks the progress topic. No decision depends on it, so it is never rejected. */
     static StateTopicCheck ofProgress(TopicFacts topic) {
         String policy = topic.config(TopicSettings.CLEANUP_POLICY);
         List<String> warnings = new ArrayList<>();
@@ -108,7 +108,7 @@ record StateTopicCheck(Optional<String> refusal, List<String> warnings) {
         }
     }
 
-    /** Kafka validates its configs: what is no number is one that this broker does not have. */
+    /** Kafka validates its configs, so a non-numeric value means that this broker lacks the config. */
     private static long number(TopicFacts topic, String key) {
         String value = topic.config(key);
         return value.matches("-?[0-9]{1,18}") ? Long.parseLong(value) : -1;

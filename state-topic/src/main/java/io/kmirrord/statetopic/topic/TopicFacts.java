@@ -7,7 +7,7 @@ import java.util.Map;
  * Description of an existing topic. Immutable.
  *
  * @param replicas of the partition that has the fewest
- * @param configs in force, the brokers' defaults included
+ * @param configs the effective configs, including the brokers' defaults
  */
 record TopicFacts(String name, int partitions, int replicas, Map<String, String> configs) {
     TopicFacts {

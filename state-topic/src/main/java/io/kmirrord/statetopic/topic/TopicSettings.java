@@ -31,10 +31,10 @@ final class TopicSettings {
     private TopicSettings() {}
 
     /**
-     * Returns the replicas of a partition.
+     * Returns the replication factor.
      *
-     * @param registered brokers, whether they run now or not: one that starts before the others must not settle for
-     *     fewer (hazards.md#state-topic-rollback)
+     * @param registered brokers, live or not: a broker that starts before the others must not cause a lower factor
+     *     (hazards.md#state-topic-rollback)
      */
     static int replicas(int registered) {
         return Math.max(1, Math.min(REPLICAS, registered));
@@ -63,9 +63,9 @@ final class TopicSettings {
     }
 
     /**
-     * A record is acknowledged once all replicas in sync have it, and one broker that is left is enough for a failover: to
-     * lower min.insync.replicas in an outage would make the controller forget which replicas may lead. Timestamps are the
-     * brokers': clocks of daemons differ.
+     * A record is acknowledged once all in-sync replicas have it, and one remaining broker is enough for a failover: lowering
+     * min.insync.replicas in an outage would make the controller forget which replicas may lead. Brokers set the timestamps, because the
+     * daemons' clocks differ.
      */
     private static Map<String, String> replicated() {
         Map<String, String> configs = new HashMap<>();

@@ -53,12 +53,13 @@ public final class TopicSetup {
     }
 
     /**
-     * Makes sure that the topics may be used. Idempotent; several daemons may do it at once.
+     * Ensures that the topics are usable. Idempotent; several daemons may call it concurrently.
      *
-     * <p>A topic of an earlier release, or from when there were fewer brokers, gets today's settings and replicas, by daemons too.
+     * <p>A topic from an earlier release, or from a time with fewer brokers, gets the current settings and replication factor, also when a
+     * daemon calls this.
      *
-     * @param create what is missing
-     * @throws StateTopicException if they must not be used, or this could not be found out
+     * @param create whether to create missing topics
+     * @throws StateTopicException if the topics must not be used, or this could not be determined
      */
     public PreparedTopic prepare(boolean create) {
         var features = answers.get(admin.describeFeatures().featureMetadata(), "reading the features of the cluster");
@@ -113,7 +114,7 @@ public final class TopicSetup {
         return awaitKnown(topic.name(), autoCreated.topicId());
     }
 
-    /** Checks the progress topic. A client that only reads the state, as daemons do at a source, needs no right on it. */
+    /** Checks the progress topic. A client that only reads the state, as daemons do at a source, needs no permission on it. */
     private List<String> progress(int brokers, boolean create) {
         try {
             return existing(TopicSettings.progress(config.progressTopic(), brokers), create)
@@ -138,7 +139,7 @@ public final class TopicSetup {
 
     private Optional<TopicDescription> existing(NewTopic topic, boolean create) {
         Optional<TopicDescription> found = describe(topic.name());
-        // A broker that lags behind the metadata has not heard of it yet; the next one asked may have.
+        // A broker with stale metadata does not know the topic yet; the next broker queried may.
         for (int again = 0; found.isEmpty() && again < ASK_AGAIN; again++) {
             LockSupport.parkNanos(STEP_NANOS);
             found = describe(topic.name());
@@ -176,7 +177,7 @@ public final class TopicSetup {
                 violation);
     }
 
-    /** The broker that is asked next may not have heard of it yet. */
+    /** The next broker queried may not know the topic yet. */
     private TopicDescription awaitKnown(String topic, Uuid replaced) {
         while (true) {
             Optional<TopicDescription> found = describe(topic)

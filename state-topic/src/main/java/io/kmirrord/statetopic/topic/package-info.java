@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Creation of the topics, what is checked of those that exist, and more replicas once there are more brokers. */
+/** Creates the topics, checks existing ones, and adds replicas when the cluster grows. */
 @NullMarked
 package io.kmirrord.statetopic.topic;
 

@@ -77,7 +77,7 @@ record AdminOpenTransactions(StateTopicConfig config) implements OpenTransaction
                 .findFirst();
     }
 
-    /** Returns the answers that come in time, and logs one line for all other partitions. */
+    /** Returns the responses that arrive in time, and logs one line for all other partitions. */
     private <T> Map<TopicPartition, T> await(Map<TopicPartition, KafkaFuture<T>> requests) {
         Answers answers = new Answers(config, Deadline.in(TIMEOUT));
         Map<TopicPartition, T> answered = new HashMap<>();

@@ -14,15 +14,15 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.InterruptException;
 
 /**
- * Sends without transactions and completes each write by itself, on a thread of the producer. Records of one partition stay in
- * order; those of a partition without a leader wait for it.
+ * Sends without transactions and completes each write individually, on a thread of the producer. Records of one partition stay in order;
+ * those of a partition without a leader wait for it.
  */
 final class AsyncSender implements AutoCloseable {
     private final Producer<byte[], byte[]> producer;
     private final StateTopicConfig config;
     private final AtomicInteger underWay = new AtomicInteger();
 
-    /** Takes over the producer. */
+    /** Takes ownership of the producer. */
     AsyncSender(Producer<byte[], byte[]> producer, StateTopicConfig config) {
         this.producer = producer;
         this.config = config;
@@ -32,7 +32,7 @@ final class AsyncSender implements AutoCloseable {
         return underWay.get() == 0;
     }
 
-    /** Returns HandedOver, or Again while no broker answers at all. */
+    /** Returns HandedOver, or Again while no broker responds at all. */
     Attempt send(List<PendingWrite> writes) {
         try {
             producer.partitionsFor(config.stateTopic());

@@ -6,18 +6,18 @@ import io.kmirrord.statetopic.StateTopicException;
 /** Outcome of an attempt to write. */
 sealed interface Attempt {
 
-    /** All is committed. */
+    /** All writes are committed. */
     record Done() implements Attempt {}
 
-    /** Nothing is committed, or it is not known; it may be tried again. */
+    /** Nothing is committed, or the outcome is unknown; the attempt may be retried. */
     record Again(Throwable cause) implements Attempt {}
 
-    /** The delivery goes on with these writes by itself, and completes each one. */
+    /** The delivery continues these writes asynchronously, and completes each one. */
     record HandedOver() implements Attempt {}
 
-    /** The same would be refused again. */
+    /** A retry would be rejected again. */
     record Refused(StateTopicException failure) implements Attempt {}
 
-    /** A newer writer of the same name took over: nothing will ever be written by this one. */
+    /** A newer writer with the same name took over: this writer will never write again. */
     record Fenced() implements Attempt {}
 }

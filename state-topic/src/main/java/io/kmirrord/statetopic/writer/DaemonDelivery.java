@@ -20,12 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes in transactions, and without them while none can be committed: in an outage their coordinator may be gone or
- * short of replicas, or a partition of the topic without a leader. Without transactions such a partition holds up its own
- * records alone, and a leader is all that the others need.
+ * Writes in transactions, and without them while none can be committed: in an outage the transaction coordinator may be unreachable or
+ * short of replicas, or a partition of the topic may have no leader. Without transactions such a partition delays only its own records, and
+ * the other partitions need only a leader.
  *
- * <p>Transactions are what fences a predecessor of the same node. Meanwhile the coordinator is asked now and then whether
- * another writer took over, as far as it answers.
+ * <p>Transactions fence a predecessor on the same node. While writing without them, this class periodically queries the coordinator, if it
+ * responds, to detect whether another writer has taken over.
  */
 final class DaemonDelivery implements Delivery {
     private static final Logger LOG = LoggerFactory.getLogger(DaemonDelivery.class);
@@ -33,10 +33,10 @@ final class DaemonDelivery implements Delivery {
     private static final long MAX_PAUSE_NS = Duration.ofMinutes(5).toNanos();
     private static final long CHECK_NS = Duration.ofSeconds(10).toNanos();
 
-    /** For a partition that has a leader. */
+    /** The response timeout for a partition that has a leader. */
     private static final long ANSWER_MS = 4_000;
 
-    /** The number of attempts to fence the previous writer before a new one goes on without. */
+    /** The number of attempts to fence the previous writer before a new one continues without fencing it. */
     private static final int STARTS = 3;
 
     private final TransactionalDelivery transactions;
@@ -44,7 +44,7 @@ final class DaemonDelivery implements Delivery {
     private final Ownership ownership;
     private final StateTopicConfig config;
     private final LongSupplier nanos;
-    /** Acknowledged records of a transaction that is to be aborted: written again before that, and before all others. */
+    /** Acknowledged records of a transaction that is to be aborted. They are rewritten before the abort, and before all other records. */
     private final List<ProducerRecord<byte[], byte[]>> again = new ArrayList<>();
 
     private @Nullable AsyncSender sender;
@@ -55,7 +55,7 @@ final class DaemonDelivery implements Delivery {
     /** Stays set if giving up throws: no abort may run before the acknowledged records that it removes are known. */
     private boolean mustGiveUp;
 
-    /** @param factory makes producers without transactions that wait for a leader for as long as it takes */
+    /** @param factory creates producers without transactions that wait for a leader indefinitely */
     DaemonDelivery(
             TransactionalDelivery transactions,
             Supplier<Producer<byte[], byte[]>> factory,
@@ -77,7 +77,7 @@ final class DaemonDelivery implements Delivery {
     @Override
     public Attempt attempt(List<PendingWrite> writes) {
         AsyncSender current = sender;
-        // A write that still waits for its partition must not land behind a later one of the same key.
+        // A write that still waits for its partition must not be appended after a later one of the same key.
         boolean inTransaction = current == null
                 || (current.isIdle() && again.isEmpty() && nanos.getAsLong() - transactionsAgainNs >= 0);
         if (inTransaction) {
@@ -98,12 +98,12 @@ final class DaemonDelivery implements Delivery {
         } catch (InterruptException e) {
             throw e;
         } catch (RuntimeException e) {
-            // Such as a bootstrap name that cannot be resolved in an outage: no client can be made then.
+            // Such as a bootstrap name that cannot be resolved in an outage: no client can be created then.
             return WriteError.of(e, config);
         }
     }
 
-    /** A commit that took too long counts as unanswered: Kafka acknowledges it even if another daemon aborted it. */
+    /** A commit that took too long has an unknown outcome: Kafka acknowledges it even if another daemon aborted it. */
     private Attempt withTransaction(List<PendingWrite> writes) {
         long beganNs = nanos.getAsLong();
         Attempt attempt = transactions.attempt(writes);
@@ -151,7 +151,7 @@ final class DaemonDelivery implements Delivery {
         } catch (java.util.concurrent.TimeoutException e) {
             return false;
         } catch (ExecutionException e) {
-            // It would be refused each time, and hold up all other states.
+            // It would be rejected each time, and block all other states.
             LOG.error("Previously written states are lost: the topic rejected them when they were rewritten", e);
         } catch (InterruptedException e) {
             throw new InterruptException(e);

@@ -7,7 +7,7 @@ import java.util.List;
 interface Delivery extends AutoCloseable {
 
     /**
-     * Writes records once, in order. No write: only makes ready.
+     * Makes one attempt to write records, in order. With no writes, it only initializes the delivery.
      *
      * @throws org.apache.kafka.common.errors.InterruptException if the thread is interrupted; nothing else
      */
@@ -16,7 +16,7 @@ interface Delivery extends AutoCloseable {
     /** Returns the maximum number of writes in one attempt. */
     int maxWrites();
 
-    /** Ends without waiting for anything. */
+    /** Closes without waiting. */
     @Override
     void close();
 }

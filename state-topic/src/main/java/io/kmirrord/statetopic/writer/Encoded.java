@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/** Records as bytes, where they belong. Pure function. */
+/** Serializes records and assigns their partitions. Pure function. */
 final class Encoded {
 
     private Encoded() {}

@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
-/** Transactions of a producer that their coordinator does not end. Both methods block for some seconds at most. */
+/** Finds and aborts a producer's transactions that their coordinator does not end. Both methods block for some seconds at most. */
 interface OpenTransactions {
 
-    /** Returns whether the producer has an open transaction, by partition; one that does not answer is left out. */
+    /** Returns whether the producer has an open transaction, by partition; a partition that does not respond is omitted. */
     Map<TopicPartition, Boolean> find(Set<TopicPartition> partitions, long producerId);
 
-    /** Aborts the producer's transactions in some partitions; one that does not answer is logged and left as it is. */
+    /** Aborts the producer's transactions in some partitions; a partition that does not respond is logged and left unchanged. */
     void abort(Set<TopicPartition> partitions, long producerId);
 }

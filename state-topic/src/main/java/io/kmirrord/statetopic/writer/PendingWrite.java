@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/** A write that is to be done, and who waits for it. */
+/** A queued write and the future that its caller waits for. */
 record PendingWrite(List<ProducerRecord<byte[], byte[]>> records, CompletableFuture<Void> done) {
 
     static List<ProducerRecord<byte[], byte[]>> records(List<PendingWrite> writes) {

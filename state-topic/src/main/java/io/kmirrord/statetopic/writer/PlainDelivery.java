@@ -17,7 +17,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
 
-/** Acknowledged sends without a transaction. The producer retries by itself until its timeout; then the caller gets the error. */
+/** Acknowledged sends without a transaction. The producer retries automatically until its timeout; then the caller gets the error. */
 final class PlainDelivery implements Delivery {
     private final Supplier<Producer<byte[], byte[]>> factory;
     private final StateTopicConfig config;

@@ -133,7 +133,7 @@ public final class QueuedWriter implements StateWriter {
         }
     }
 
-    /** Delivers a group, however often it takes. Each future is completed when it returns, unless the writer was closed. */
+    /** Delivers a group, retrying as often as needed. All futures are complete when this returns, unless the writer was closed. */
     private void deliver(List<PendingWrite> group) {
         for (int failures = 1; ; failures++) {
             if (health.get().state() == Health.State.LOST) {
@@ -164,7 +164,7 @@ public final class QueuedWriter implements StateWriter {
         }
     }
 
-    /** One write may be the reason why all were refused: each is tried alone then. */
+    /** One write may have caused the rejection of the whole group, so each write is then retried separately. */
     private void refuse(List<PendingWrite> group, StateTopicException failure) {
         if (group.size() > 1) {
             group.forEach(pending -> deliver(List.of(pending)));

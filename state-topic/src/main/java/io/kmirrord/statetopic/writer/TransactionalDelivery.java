@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes each attempt in one transaction.
  *
- * <p>A producer that met an error that it cannot get over, a fence included, is replaced by one of the same name; but
- * only once it is known that no other writer took over, because the replacement would fence that one.
+ * <p>After a fatal error, including fencing, the producer is replaced by one with the same transactional id, but only once it is known that
+ * no other writer took over, because the replacement would fence that one.
  */
 final class TransactionalDelivery implements Delivery {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionalDelivery.class);
@@ -58,7 +58,7 @@ final class TransactionalDelivery implements Delivery {
     private long committedBy = -1;
     /** Records of the last transaction that was committed: its markers are written after its commit was acknowledged. */
     private List<ProducerRecord<byte[], byte[]>> committed = List.of();
-    /** Those of a transaction after it of which it is not known whether it was committed. */
+    /** Records of a later transaction whose outcome is unknown. */
     private List<ProducerRecord<byte[], byte[]>> doubtful = List.of();
 
     TransactionalDelivery(
@@ -129,7 +129,7 @@ final class TransactionalDelivery implements Delivery {
         return everReady;
     }
 
-    /** After a timeout the same producer goes on with what it began; another would begin anew. */
+    /** After a timeout the same producer continues its initialization; a new producer would start over. */
     private Attempt failedToStart(RuntimeException e) {
         if (!(e instanceof TimeoutException)) {
             discard();
@@ -159,7 +159,7 @@ final class TransactionalDelivery implements Delivery {
             throw e;
         } catch (RuntimeException e) {
             if (WriteError.isSilence(e)) {
-                // An abort would wait for the same answer: see giveUp.
+                // An abort would wait for the same response: see giveUp.
                 discard();
             } else {
                 abort(current, e, beganNs);
@@ -169,7 +169,7 @@ final class TransactionalDelivery implements Delivery {
     }
 
     /**
-     * Commits. A commit that was not answered in time may have happened: only a retry shows whether it did.
+     * Commits. A commit that timed out may have succeeded: only a retry shows whether it did.
      *
      * @return false if that is still not known
      */
@@ -218,17 +218,17 @@ final class TransactionalDelivery implements Delivery {
     }
 
     /**
-     * Gives up the producer, because its coordinator does not end its transactions. What is open hides all later records of
-     * its partitions until {@link #abortOpen}. Blocks.
+     * Abandons the producer, because its coordinator does not end its transactions. An open transaction hides all later records of its
+     * partitions until {@link #abortOpen}. Blocks.
      *
-     * @return records that were acknowledged and that the abort removes: to be written again before it, as the process may
-     *     die at any moment
+     * @return records that were acknowledged and that the abort removes. They must be rewritten before the abort, as the process may die at
+     *     any moment
      */
     List<ProducerRecord<byte[], byte[]>> giveUp() {
         discard();
         Map<TopicPartition, Boolean> hidden = new HashMap<>(open.find(partitions(committed), committedBy));
         // Where both transactions wrote, an abort could hit the acknowledged one. Such a partition gets a second
-        // request, as its leader may just have changed. Without an answer nothing is aborted there.
+        // request, as its leader may just have changed. Without a response nothing is aborted in that partition.
         Set<TopicPartition> unknown = partitions(committed);
         unknown.retainAll(partitions(doubtful));
         unknown.removeAll(hidden.keySet());
@@ -243,7 +243,7 @@ final class TransactionalDelivery implements Delivery {
         return committed;
     }
 
-    /** Aborts what the producer that was given up has left open; nothing if there is none. Blocks. */
+    /** Aborts the open transactions of the abandoned producer, if there is one. Blocks. */
     void abortOpen() {
         Set<TopicPartition> left = partitions(doubtful);
         if (committedBy == producerId) {

@@ -23,7 +23,7 @@ final class WriteError {
     static Attempt of(Throwable error, StateTopicConfig config) {
         Throwable cause = root(error);
         if (cause instanceof AuthorizationException || cause instanceof AuthenticationException) {
-            // A producer without any topic to write to is refused its id, with an error that speaks of the cluster.
+            // A producer that may not write to any topic is denied a producer id, with a cluster authorization error.
             String right = cause instanceof TransactionalIdAuthorizationException
                     ? "WRITE on the transactional ids with the prefix kmirrord-" + config.stateTopic() + "-"
                     : "WRITE on topic " + config.stateTopic();
@@ -41,7 +41,7 @@ final class WriteError {
         return new Attempt.Again(cause);
     }
 
-    /** Returns whether an error ends once brokers are back; a fence does not. */
+    /** Returns whether an error clears when the brokers return; a fencing error does not. */
     static boolean isSilence(Throwable error) {
         for (Throwable cause = error; cause != null; cause = cause.getCause()) {
             if (cause instanceof RetriableException || cause instanceof java.util.concurrent.TimeoutException) {
@@ -61,7 +61,7 @@ final class WriteError {
         return false;
     }
 
-    /** Producers wrap the error that decided in ones that say only that there was one. */
+    /** Producers wrap the root cause in generic exceptions. */
     private static Throwable root(Throwable error) {
         Throwable cause = Problems.unwrap(error);
         while (cause.getClass() == KafkaException.class && cause.getCause() != null) {

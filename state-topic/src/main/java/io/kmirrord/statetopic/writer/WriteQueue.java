@@ -10,7 +10,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.kafka.common.errors.InterruptException;
 
-/** Writes that wait, in order. Thread-safe. Waiting methods throw {@link InterruptException} when interrupted. */
+/** The queue of pending writes, in order. Thread-safe. Waiting methods throw {@link InterruptException} when interrupted. */
 final class WriteQueue {
     private static final long MAX_GROUP_BYTES = 2L << 20;
     private static final long GATHER_NANOS = Duration.ofMillis(15).toNanos();
@@ -26,7 +26,7 @@ final class WriteQueue {
         this.maxWrites = maxWrites;
     }
 
-    /** Returns whether it was taken: false once closed. */
+    /** Returns whether the write was accepted: false once closed. */
     boolean offer(PendingWrite write) {
         lock.lock();
         try {
@@ -41,7 +41,7 @@ final class WriteQueue {
         }
     }
 
-    /** Waits for writes and returns as many as may go together, at least one; none once closed and empty. */
+    /** Waits for writes and returns as many as can be sent together, at least one; none once closed and empty. */
     List<PendingWrite> take() {
         lock.lock();
         try {
@@ -98,7 +98,7 @@ final class WriteQueue {
         }
     }
 
-    /** Takes no more. What is there can still be taken. */
+    /** Rejects further writes. Queued writes can still be taken. */
     void close() {
         lock.lock();
         try {
@@ -109,7 +109,7 @@ final class WriteQueue {
         }
     }
 
-    /** Removes and returns what is there. */
+    /** Removes and returns the queued writes. */
     List<PendingWrite> rest() {
         lock.lock();
         try {

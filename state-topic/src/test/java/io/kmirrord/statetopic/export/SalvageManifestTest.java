@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class SalvageManifestTest {
-    /** As 0.1.0 writes it; what lies on disks stays readable. */
+    /** The format of 0.1.0; existing files must stay readable. */
     private static final String GOLDEN = "{\"key\":{\"type\":\"Salvage\",\"v\":1,\"mirror\":\"west\","
             + "\"salvageId\":\"orders-0/17-12-7\"},\"value\":{\"type\":\"Salvage\",\"v\":1,\"topic\":\"orders\","
             + "\"topicId\":\"01234567-89ab-cdef-0123-456789abcdef\",\"partition\":0,\"generation\":17,"
@@ -42,7 +42,7 @@ final class SalvageManifestTest {
                     2_500));
 
     @Test
-    void itIsWrittenAndReadAsTheGoldenOne() throws IOException {
+    void serializationMatchesTheGoldenManifest() throws IOException {
         assertThat(MANIFEST.text()).isEqualTo(GOLDEN);
         assertThat(SalvageManifest.parse(GOLDEN)).isEqualTo(MANIFEST);
         assertThat(SalvageManifest.parse(GOLDEN.replace("\"nodeId\":4,", "\"nodeId\":4,\"mood\":[1],")))
@@ -51,7 +51,7 @@ final class SalvageManifestTest {
     }
 
     @Test
-    void whatIsNoManifestIsRefusedByWhatItIs() {
+    void aFileThatIsNotAManifestIsRejectedWithTheReason() {
         String other = "{\"key\":{\"type\":\"Heartbeat\",\"v\":1,\"nodeId\":5},\"value\":null}";
         assertThatThrownBy(() -> SalvageManifest.parse(other))
                 .isInstanceOf(IOException.class)

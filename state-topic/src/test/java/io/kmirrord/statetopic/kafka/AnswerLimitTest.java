@@ -20,12 +20,12 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
-/** A listener that speaks TLS answers the first request of a plain client with an alert, which reads as a frame of 352 MB. */
+/** A TLS listener responds to the first request of a plaintext client with an alert, which reads as a frame of 352 MB. */
 final class AnswerLimitTest {
     private static final byte[] ALERT = {0x15, 3, 3, 0, 2, 2, 0x50};
     private static final int PATIENCE_MS = 20_000;
 
-    /** Returns what the client does after the alert: -1 where it ends the connection rather than waiting for more. */
+    /** Returns the client's reaction to the alert: -1 if it closes the connection rather than waiting for more. */
     private static int afterAnAlert(ServerSocket server) throws IOException {
         try (Socket client = server.accept()) {
             client.setSoTimeout(PATIENCE_MS);
@@ -48,7 +48,7 @@ final class AnswerLimitTest {
 
     /** The first connection races with the creation. */
     @RepeatedTest(value = 50, failureThreshold = 1)
-    void anAdminClientDoesNotWaitForAGiantAnswer() throws IOException {
+    void anAdminClientDoesNotWaitForAnOversizedResponse() throws IOException {
         try (ServerSocket server = server();
                 Admin admin = RoutedClients.admin(client(server))) {
             var unused = admin.describeCluster().clusterId();
@@ -58,7 +58,7 @@ final class AnswerLimitTest {
     }
 
     @Test
-    void neitherDoesAConsumer() throws Exception {
+    void aConsumerDoesNotWaitForAnOversizedResponse() throws Exception {
         try (ServerSocket server = server();
                 KafkaConsumer<byte[], byte[]> consumer = AnswerLimit.of(new KafkaConsumer<>(
                         client(server), new ByteArrayDeserializer(), new ByteArrayDeserializer()))) {
@@ -78,7 +78,7 @@ final class AnswerLimitTest {
     }
 
     @Test
-    void neitherDoesAProducerThatReconnects() throws IOException {
+    void aReconnectingProducerDoesNotWaitForAnOversizedResponse() throws IOException {
         try (ServerSocket server = server()) {
             Map<String, Object> properties = new HashMap<>(client(server));
             properties.put("key.serializer", ByteArraySerializer.class);

@@ -12,7 +12,7 @@ import org.apache.kafka.common.errors.NotCoordinatorException;
 import org.apache.kafka.common.internals.KafkaFutureImpl;
 import org.junit.jupiter.api.Test;
 
-/** Answers of Kafka clients as futures. */
+/** Responses of Kafka clients as futures. */
 final class AnswersTest {
     private static final long LIMIT_SECONDS = 30;
 
@@ -20,7 +20,7 @@ final class AnswersTest {
     private final CompletableFuture<String> future = Answers.future(answer);
 
     @Test
-    void theWaitForAnAnswerCanBeLimited() {
+    void theWaitForAResponseCanTimeOut() {
         CompletableFuture<String> limited = future.copy().orTimeout(1, TimeUnit.MILLISECONDS);
         assertThatThrownBy(() -> limited.get(LIMIT_SECONDS, TimeUnit.SECONDS))
                 .isInstanceOf(ExecutionException.class)
@@ -31,7 +31,7 @@ final class AnswersTest {
     }
 
     @Test
-    void anAnswerAndAFailureArePassedOn() throws Exception {
+    void responsesAndFailuresArePropagated() throws Exception {
         answer.complete("yes");
         assertThat(future.get(LIMIT_SECONDS, TimeUnit.SECONDS)).isEqualTo("yes");
         KafkaFutureImpl<String> refused = new KafkaFutureImpl<>();

@@ -25,7 +25,7 @@ final class ListenerProbeTest {
     private static final short UNSUPPORTED_SASL_MECHANISM = 33;
     private static final short ILLEGAL_SASL_STATE = 34;
 
-    /** Answers each request as a broker's listener does: with the correlation id and an error. */
+    /** Responds to each request as a broker's listener does: with the correlation id and an error. */
     private static final class Listener implements AutoCloseable {
         private final ServerSocket server;
 
@@ -48,7 +48,7 @@ final class ListenerProbeTest {
                 out.writeShort(error);
                 out.writeInt(0);
             } catch (IOException e) {
-                // A probe that speaks something else hangs up, and so does the end of the test.
+                // A probe with another protocol closes the connection, and so does the end of the test.
                 assertThat(e).isNotNull();
             }
         }

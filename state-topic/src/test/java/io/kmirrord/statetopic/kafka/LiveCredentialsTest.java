@@ -22,7 +22,7 @@ final class LiveCredentialsTest {
     private static final int TLS_HANDSHAKE = 22;
 
     @Test
-    void aKeyStoreThatBreaksAfterTheReloadLeavesAClientItsLoadedOne(@TempDir Path dir) throws Exception {
+    void aClientKeepsItsLoadedKeyStoreIfTheFileBreaksAfterTheReload(@TempDir Path dir) throws Exception {
         Path keyStore = dir.resolve("keys.p12");
         KeyStore keys = KeyStore.getInstance("PKCS12");
         keys.load(null, null);

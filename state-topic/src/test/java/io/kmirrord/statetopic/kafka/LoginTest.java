@@ -10,7 +10,7 @@ final class LoginTest {
     private static final String MODULE = "org.apache.kafka.common.security.scram.ScramLoginModule required ";
 
     @Test
-    void thePrincipalIsWhoTheSettingsLogInAs() {
+    void thePrincipalIsDerivedFromTheAuthenticationSettings() {
         assertThat(Login.principal(Map.of())).isEqualTo("User:ANONYMOUS");
         assertThat(Login.principal(Map.of(
                         "security.protocol",

@@ -46,7 +46,7 @@ final class RoutedClientsTest {
     }
 
     @Test
-    void soDoesTheConsumer() throws IOException {
+    void theConsumerConnectsToTheMappedPortOfANameThatDoesNotResolve() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
                 KafkaConsumer<byte[], byte[]> consumer =
                         RoutedClients.consumer(ClientSettings.consumer(mappedTo(server)))) {

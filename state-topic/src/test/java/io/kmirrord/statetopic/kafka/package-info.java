@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Kafka's clients against servers of a test. */
+/** Tests of Kafka's clients against test servers. */
 @NullMarked
 package io.kmirrord.statetopic.kafka;
 

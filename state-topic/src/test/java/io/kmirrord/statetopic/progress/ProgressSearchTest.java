@@ -90,7 +90,7 @@ final class ProgressSearchTest {
     }
 
     @Test
-    void theLengthOfTheHistoryCostsNothingAndOnlyTheWantedTopicsAreKept() {
+    void searchCostIsIndependentOfHistoryLengthAndOnlyRequestedTopicsAreKept() {
         run(1, NOW - 20_000, NOW, 3, true, ORDERS, USERS, id("north", 1, 0));
         assertThat(read(Map.of(ORDERS, 3))).isEqualTo(Map.of(ORDERS, report(ORDERS, 3, NOW, NOW)));
         long brief = log.bytesRead;
@@ -125,7 +125,7 @@ final class ProgressSearchTest {
     }
 
     @Test
-    void aPartitionWithoutAnyReportCostsTheBudgetAtMost() {
+    void aPartitionWithoutAnyReportCostsAtMostTheByteBudget() {
         budget = SMALL_BUDGET;
         run(1, NOW - 60 * MINUTE, NOW, 3, true, ORDERS, id("west", 1, 1), id("west", 1, 2));
         assertThat(read(Map.of(ORDERS, 3, USERS, 3))).containsKey(ORDERS).doesNotContainKey(USERS);
@@ -155,7 +155,7 @@ final class ProgressSearchTest {
     }
 
     @Test
-    void whenPatienceEndsWhatWasFoundIsReturned() {
+    void partialResultsAreReturnedWhenTheSearchOfOlderRecordsTimesOut() {
         patience = Duration.ZERO;
         run(1, NOW - MINUTE, NOW, 3, true, ORDERS);
         run(2, NOW - 9 * MINUTE, NOW - 8 * MINUTE, 3, true, USERS);
@@ -163,7 +163,7 @@ final class ProgressSearchTest {
     }
 
     @Test
-    void anOlderDaemonsUnchangedReportIsFoundWhateverTheBudget() {
+    void anOlderDaemonsUnchangedReportIsFoundRegardlessOfTheBudget() {
         budget = 1;
         run(1, NOW - 20 * MINUTE, NOW, 3, true, ORDERS);
         daemons.add(new Daemon(2, NOW, true));
@@ -201,7 +201,7 @@ final class ProgressSearchTest {
     }
 
     @Test
-    void afterAnUpgradeOrADowngradeTheLaterRecordCounts() {
+    void afterAnUpgradeOrADowngradeTheLaterRecordWins() {
         log.changes(1, NOW - 9_000, change(ORDERS, 3, 10, NOW - 9_000));
         log.snapshot(1, NOW - 6_000, List.of(report(ORDERS, 3, 20, NOW - 6_000)));
         assertThat(requireNonNull(read(Map.of(ORDERS, 3)).get(ORDERS)).sourceEnd())
@@ -244,7 +244,7 @@ final class ProgressSearchTest {
     }
 
     @Test
-    void headersTellWhichRecordsAreSupersededOrOfOtherTopics() {
+    void headersIdentifySupersededRecordsAndRecordsOfOtherTopics() {
         assertThat(contents(1)).hasSize(5).doesNotHaveDuplicates().isEqualTo(contents(Long.MAX_VALUE / 100));
         assertThat(contents(1)).doesNotContainAnyElementsOf(contents(-1));
         ProgressNeed one = ProgressNeed.offsetsOf(Set.of(id("west", 40, 0)), List.of());
@@ -254,7 +254,7 @@ final class ProgressSearchTest {
     }
 
     @Test
-    void longNotesMakeMoreRecordsAndLoseNoPartition() {
+    void longNotesProduceMoreRecordsAndLoseNoPartition() {
         List<PartitionProgress> snapshot = IntStream.range(0, 300)
                 .mapToObj(index -> new PartitionProgress(
                                 id("west", 1, index), "t", 3, 0, 1, 1, 1, 0, -1, 0, "x".repeat(3_000), NOW)

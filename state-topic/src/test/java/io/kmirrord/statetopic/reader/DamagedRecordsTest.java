@@ -30,13 +30,13 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 import org.junit.jupiter.api.Test;
 
-/** Records of every type, damaged, into the view: every question to it has an answer, and another mirror is as it was. */
+/** Feeds corrupt records of every type to the view: every query still succeeds, and another mirror is unaffected. */
 final class DamagedRecordsTest {
     private static final long NOW = 1_800_000_000_000L;
     private static final Path RECORDS =
             Path.of("..", "statemachine", "src", "test", "resources", "io/kmirrord/statemachine/codec/records.jsonl");
 
-    /** A view is made anew after so many inputs. */
+    /** The view is recreated after this many inputs. */
     private static final int OF_A_VIEW = 100;
 
     private static final StateRecord BYSTANDER = new StateRecord(
@@ -96,7 +96,7 @@ final class DamagedRecordsTest {
     }
 
     private ConsumerRecord<byte[], byte[]> record(byte[] key, byte[] value) {
-        // Where a forger would put it.
+        // The partition that a forger would choose.
         int partition = codec.decode(key, null) instanceof Decoded.Known known
                 ? StatePartitions.of(known.record().key())
                 : 0;

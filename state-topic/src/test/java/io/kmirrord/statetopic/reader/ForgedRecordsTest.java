@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The records with which a reviewer, whose only right was WRITE on the state topic, once controlled a cluster. Each is refused,
- * and the log of every daemon says so ({@link SkippedRecords}).
+ * Forged records with which a client that had only WRITE permission on the state topic could once control a cluster. Each is rejected, and
+ * every daemon logs the rejection ({@link SkippedRecords}).
  */
 final class ForgedRecordsTest {
     private static final long NOW = 1_800_000_000_000L;
@@ -64,7 +64,7 @@ final class ForgedRecordsTest {
         return json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The first stopped list, failover and every daemon; the third led out of the folder of salvages. */
+    /** The first broke list, failover and every daemon; the third escaped the salvage directory. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -75,12 +75,12 @@ final class ForgedRecordsTest {
                 "'mirror':'../../pwned','revision':1,'operationId':'o' | mirror is '../../pwned'; accepted: a mirror's name",
                 "'mirror':'a;b','revision':1,'operationId':'o' | mirror is 'a;b'; accepted: a mirror's name"
             })
-    void mirrors(String key, String why) {
+    void forgedMirrorRecordsAreRejected(String key, String why) {
         assertThat(refusal("{'type':'Mirror','v':1," + key + "}", MIRROR)).contains(why);
     }
 
     @Test
-    void aTopicWithoutAName() {
+    void aTopicWithoutANameIsRejected() {
         assertThat(refusal(
                         "{'type':'MirrorTopic','v':1,'mirror':'x','topic':null,'generation':1,'revision':0,'operationId':'o'}",
                         "{'type':'MirrorTopic','v':1,'topicId':null,'desired':'MIRRORING','overwriteLocal':true,"
@@ -88,9 +88,9 @@ final class ForgedRecordsTest {
                 .contains("topic is null");
     }
 
-    /** Fences were moved by requests of this topic then; no request does that any more. */
+    /** Requests in this topic used to move fences; no request does that any more. */
     @Test
-    void aFenceOfAMirrorThatHasNoName() {
+    void aFenceOfAMirrorWithoutANameIsRejected() {
         assertThat(refusal(
                         "{'type':'Request','v':1,'mirror':'a;b','requestId':'r1'}",
                         "{'type':'FenceRequest','v':1,'topic':'orders','generation':5,"
@@ -100,7 +100,7 @@ final class ForgedRecordsTest {
     }
 
     @Test
-    void aHeartbeatThatNoOtherCanFollow() {
+    void aHeartbeatThatCannotBeSupersededIsRejected() {
         assertThat(refusal(
                         "{'type':'Heartbeat','v':1,'nodeId':7}",
                         "{'type':'Heartbeat','v':1,'beat':9223372036854775807,'host':'h','daemonVersion':'1',"
@@ -108,9 +108,9 @@ final class ForgedRecordsTest {
                 .contains("beat is");
     }
 
-    /** By such a claim a daemon removed an operator's right to ALTER the cluster. */
+    /** Such a claim made a daemon remove an operator's ALTER permission on the cluster. */
     @Test
-    void aClaimToHaveAddedRightsOnTheCluster() {
+    void aClaimToHaveAddedClusterAclsIsRejected() {
         assertThat(refusal(
                         "{'type':'AclSync','v':1,'mirror':'x','sinceGeneration':1,'resourceType':'CLUSTER',"
                                 + "'patternType':'LITERAL','resourceName':'kafka-cluster'}",

@@ -15,14 +15,14 @@ final class FormatCheckTest {
     }
 
     @Test
-    void oursForeignAndNewer() {
+    void ownForeignAndNewerFormatsAreDistinguished() {
         assertThat(judge("kmirrord", 1)).isEqualTo(Verdict.OURS);
         assertThat(judge("kmirrord", 2)).isEqualTo(Verdict.NEWER);
         assertThat(judge("native", 1)).isEqualTo(Verdict.FOREIGN);
     }
 
     @Test
-    void withoutTheRecordOnlyATopicThatNobodyEverWroteToIsTaken() {
+    void withoutTheFormatRecordOnlyANeverWrittenTopicIsAccepted() {
         assertThat(FormatCheck.judge(Optional.empty(), false, true, true)).isEqualTo(Verdict.NEW);
         assertThat(FormatCheck.judge(Optional.empty(), false, true, false)).isEqualTo(Verdict.NOT_SET_UP);
         assertThat(FormatCheck.judge(Optional.empty(), false, false, true)).isEqualTo(Verdict.FOREIGN);
@@ -40,7 +40,7 @@ final class FormatCheckTest {
     }
 
     @Test
-    void eachRefusalSaysWhatToDo() {
+    void eachRejectionIncludesARemedy() {
         assertThat(FormatCheck.text(Verdict.FOREIGN, "t")).contains("topic t", "Set another state.topic");
         assertThat(FormatCheck.text(Verdict.NEWER, "t")).contains("format newer than version 1", "Use the release");
         assertThat(FormatCheck.text(Verdict.NOT_SET_UP, "t")).contains("mirrorctl create");

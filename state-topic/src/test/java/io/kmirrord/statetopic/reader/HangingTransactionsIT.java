@@ -42,7 +42,7 @@ final class HangingTransactionsIT {
         }
     }
 
-    /** Begins a transaction that its coordinator does not abort within the time of the test. */
+    /** Starts a transaction that its coordinator does not abort within the time of the test. */
     private static Producer<String, String> begin(String id) {
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers",

@@ -48,7 +48,7 @@ final class HealthRulesTest {
     }
 
     @Test
-    void silenceOfTheClusterEndsByItself() {
+    void anUnreachableClusterRecoversAutomatically() {
         assertThat(judge(20, TopicObservation.failed("no answer")))
                 .isEqualTo(new Health(State.UNREACHABLE, "no answer"));
         assertThat(judge.inDoubt()).isTrue();
@@ -56,7 +56,7 @@ final class HealthRulesTest {
     }
 
     @Test
-    void aDeletedTopicIsLostOnceSeveralLooksSaySo() {
+    void aDeletedTopicIsLostOnceSeveralChecksConfirmIt() {
         assertThat(judge(CHECKS - 1, absent()).state()).isEqualTo(State.UNREACHABLE);
         assertThat(judge(1, absent()).state()).isEqualTo(State.LOST);
         assertThat(judge.health().text()).contains("was deleted", "mirrorctl state import");
@@ -64,7 +64,7 @@ final class HealthRulesTest {
     }
 
     @Test
-    void oneBrokerThatHasNotHeardOfTheTopicIsNoLoss() {
+    void oneBrokerWithStaleMetadataDoesNotMakeTheTopicLost() {
         for (int i = 0; i < 10; i++) {
             assertThat(judge(CHECKS - 1, absent()).state()).isEqualTo(State.UNREACHABLE);
             assertThat(judge(1, well(5, 5))).isEqualTo(Health.HEALTHY);
@@ -87,7 +87,7 @@ final class HealthRulesTest {
     }
 
     @Test
-    void aVanishedPositionIsLostAtOnceWithTheGravestReason() {
+    void anOutOfRangePositionIsImmediatelyLostWithTheMostSevereReason() {
         judge.positionVanished("records vanished: partition 3");
         assertThat(judge.inDoubt()).isTrue();
         assertThat(judge(1, TopicObservation.failed("no answer")).state()).isEqualTo(State.UNREACHABLE);
@@ -96,7 +96,7 @@ final class HealthRulesTest {
     }
 
     @Test
-    void aVanishedPositionOfTheSameTopicIsLostToo() {
+    void anOutOfRangePositionInTheSameTopicIsAlsoLost() {
         judge.positionVanished("records vanished: partition 3");
         Health health = judge(1, well(5, 5));
         assertThat(health.state()).isEqualTo(State.LOST);
@@ -104,7 +104,7 @@ final class HealthRulesTest {
     }
 
     @Test
-    void anEndBelowWhatWasReadMayBeThatOfADeposedLeader() {
+    void anEndOffsetBelowTheReadPositionMayComeFromADeposedLeader() {
         Health health = judge(50, well(9, 8));
         assertThat(health.state()).isEqualTo(State.UNREACHABLE);
         assertThat(health.text()).contains("partition 0", "read up to offset 9 but now ends at 8");
@@ -112,7 +112,7 @@ final class HealthRulesTest {
     }
 
     @Test
-    void aPartitionThatDoesNotAnswerIsWaitedForLongerThanAnElection() {
+    void anUnresponsivePartitionIsAwaitedLongerThanAnElection() {
         TopicObservation silent = seen(OURS, Map.of(0, 5L, 1, 7L), Map.of(0, 0L), Map.of(0, 5L));
         assertThat(judge.judge(silent, 0)).isEqualTo(Health.HEALTHY);
         assertThat(judge.judge(silent, PATIENCE_MS)).isEqualTo(Health.HEALTHY);
@@ -124,7 +124,7 @@ final class HealthRulesTest {
     }
 
     @Test
-    void aPartitionThatIsNotReadToWhereItEndedIsNoticed() {
+    void aPartitionThatIsNotReadToItsEndOffsetIsDetected() {
         assertThat(judge.judge(well(5, 9), 0)).isEqualTo(Health.HEALTHY);
         assertThat(judge.judge(well(8, 20), PATIENCE_MS + 1).text())
                 .contains("partitions [0] have not been read")
@@ -157,7 +157,7 @@ final class HealthRulesTest {
     }
 
     @Test
-    void recordsBehindAnOpenTransactionAreFoundBeforeTheTopicIsGivenUp() {
+    void recordsBehindAnOpenTransactionAreFoundBeforeTheTopicIsUnreachable() {
         Map<Integer, Long> starts = Map.of(0, 0L, 1, 7L);
         judge.judge(seen(OURS, Map.of(0, 5L, 1, 7L), starts, Map.of(0, 9L, 1, 7L)), 0);
         assertThat(judge.hidden(999, 1_000)).isEmpty();

@@ -46,7 +46,7 @@ class OffsetLookupTest {
     }
 
     @Test
-    void whatALaggingBrokerDeniesIsAskedForAgain() {
+    void partitionsUnknownToALaggingBrokerAreRequestedAgain() {
         refusals.add(Map.of(0, unknown(), 2, unknown()));
         refusals.add(Map.of(2, unknown()));
 
@@ -75,7 +75,7 @@ class OffsetLookupTest {
     }
 
     @Test
-    void anotherFailureIsTold() {
+    void otherFailuresAreReported() {
         refusals.add(Map.of(1, new TopicAuthorizationException(Set.of("state"))));
 
         var answers = ask(Duration.ofMinutes(1));
@@ -89,7 +89,7 @@ class OffsetLookupTest {
     }
 
     @Test
-    void atTheDeadlineTheDenialIsTold() {
+    void theUnknownTopicErrorIsReportedAtTheDeadline() {
         refusals.add(Map.of(1, unknown()));
 
         assertThat(ask(Duration.ZERO).get(1)).isCompletedExceptionally();
@@ -97,7 +97,7 @@ class OffsetLookupTest {
     }
 
     @Test
-    void aClientThatWasClosedMeanwhileFailsTheQuestion() {
+    void aClientThatWasClosedMeanwhileFailsTheRequest() {
         refusals.add(Map.of(1, unknown()));
         boolean[] closed = {false};
         var answers = new OffsetLookup(

@@ -51,7 +51,7 @@ final class ReadBarriersTest {
     }
 
     @Test
-    void whoComesWhileAQuestionIsOutSharesTheNextOne() {
+    void barriersAddedWhileARequestIsInFlightShareTheNextRequest() {
         add("first", 1);
         assertThat(barriers.toAsk()).containsExactly(1);
         add("second", 1);
@@ -69,7 +69,7 @@ final class ReadBarriersTest {
     }
 
     @Test
-    void aPartitionThatDoesNotAnswerHoldsUpItsOwnAlone() {
+    void anUnresponsivePartitionDelaysOnlyItsOwnBarriers() {
         add("bad", 1);
         add("good", 2);
         assertThat(barriers.toAsk()).containsExactly(1, 2);
@@ -81,7 +81,7 @@ final class ReadBarriersTest {
     }
 
     @Test
-    void aTimeoutNamesWhatIsMissing() {
+    void aTimeoutNamesTheUnreadPartitions() {
         add("late", 1, 2);
         assertThat(barriers.toAsk()).containsExactly(1, 2);
         barriers.answered(1, 10);
@@ -95,7 +95,7 @@ final class ReadBarriersTest {
     }
 
     @Test
-    void aLossFailsAll() {
+    void aLostTopicFailsAllBarriers() {
         add("a", 1);
         add("b", 2);
         barriers.failAll(new StateTopicException(Reason.LOST, "gone"));
@@ -104,7 +104,7 @@ final class ReadBarriersTest {
     }
 
     @Test
-    void partitionsWithoutALeaderHoldUpNobody() {
+    void leaderlessPartitionsFailOrAreSkippedWithoutDelayingBarriers() {
         add("all", false, 1, 2);
         add("led", true, 1, 2);
         assertThat(barriers.toAsk()).containsExactly(1, 2);

@@ -61,7 +61,7 @@ final class RecordIntakeTest {
     }
 
     @Test
-    void oneRecordThatCannotBeUsedIsNamedAndAllOthersAreServed() {
+    void anUnusableRecordIsReportedAndAllOthersAreServed() {
         int place = StatePartitions.of("west");
         intake.take(List.of(forged(new String(codec.encode(WEST.value()), StandardCharsets.UTF_8)), of(WEST, place)));
         assertThat(intake.view().mirrors()).containsExactly("west");
@@ -80,7 +80,7 @@ final class RecordIntakeTest {
     }
 
     @Test
-    void aCommandLeavesOutTheHeartbeatsThatALaterOneReplaces() {
+    void aCommandSkipsSupersededHeartbeats() {
         ConsumerRecord<byte[], byte[]> west = of(WEST, StatePartitions.of("west"));
         ConsumerRecord<byte[], byte[]> other = heartbeat(2, 1);
         ConsumerRecord<byte[], byte[]> newest = heartbeat(1, 3);
@@ -107,7 +107,7 @@ final class RecordIntakeTest {
     }
 
     @Test
-    void aHeartbeatThatCannotBeUsedReplacesNone() {
+    void anUnusableHeartbeatSupersedesNoOther() {
         ConsumerRecord<byte[], byte[]> valid = heartbeat(1, 1);
         List<ConsumerRecord<byte[], byte[]>> records =
                 List.of(valid, record(1, valid.key(), bytes("{}")), record(2, valid.key(), valid.value()));
@@ -117,7 +117,7 @@ final class RecordIntakeTest {
     }
 
     @Test
-    void aTombstoneEndsIt() {
+    void aTombstoneClearsASkippedRecord() {
         intake.take(List.of(forged("{}"), forged("{}")));
         assertThat(intake.skipped().texts()).hasSize(1);
         intake.take(List.of(forged(null)));
@@ -126,7 +126,7 @@ final class RecordIntakeTest {
     }
 
     @Test
-    void aRecordInAPartitionWhereNobodyLooksForItIsNoRecord() {
+    void aRecordInTheWrongPartitionIsSkipped() {
         int place = StatePartitions.of("west");
         int elsewhere = (place + 1) % StatePartitions.COUNT;
         intake.take(List.of(of(WEST, elsewhere)));
@@ -138,7 +138,7 @@ final class RecordIntakeTest {
     }
 
     @Test
-    void millionsOfThemTakeNoMemory() {
+    void manySkippedRecordsUseBoundedMemory() {
         for (int i = 0; i < 1_000; i++) {
             intake.take(List.of(record(0, bytes("x" + i), bytes("{}"))));
         }

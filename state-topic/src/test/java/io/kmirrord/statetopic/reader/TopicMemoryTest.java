@@ -33,7 +33,7 @@ final class TopicMemoryTest {
     }
 
     @Test
-    void theFirstOneIsRememberedAndAnotherRefused() {
+    void theFirstTopicIsRememberedAndADifferentOneIsRejected() {
         memory("c", "t").meet(FIRST, known -> false);
         memory("c", "t").meet(FIRST, known -> false);
         refuses(SECOND);
@@ -41,14 +41,14 @@ final class TopicMemoryTest {
     }
 
     @Test
-    void whatWasRestoredFromTheRememberedOneTakesItsPlace() {
+    void aTopicRestoredFromTheRememberedOneReplacesIt() {
         memory("c", "t").meet(FIRST, known -> false);
         memory("c", "t").meet(SECOND, FIRST::equals);
         refuses(FIRST);
     }
 
     @Test
-    void clustersAndTopicsAreToldApart() throws IOException {
+    void clustersAndTopicsAreDistinguished() throws IOException {
         memory("c", "t").meet(FIRST, known -> false);
         memory("c", "u").meet(SECOND, known -> false);
         memory("../c", "t").meet(SECOND, known -> false);
@@ -58,7 +58,7 @@ final class TopicMemoryTest {
     }
 
     @Test
-    void whatCannotBeReadOrWrittenIsNamedAndNothingIsTakenForKnown() throws IOException {
+    void fileErrorsAreReportedAndNoTopicIsAssumedKnown() throws IOException {
         memory("c", "t").meet(FIRST, known -> false);
         Path file = dir.resolve("state-topics").resolve("c").resolve("t.id");
         Files.writeString(file, "?");

@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** RF 1 for ever, because the first daemon started when one broker was there (hazards.md#state-topic-rollback). */
+/**
+ * The replication factor must not stay 1 because the first daemon started when only one broker existed (hazards.md#state-topic-rollback).
+ */
 final class MoreReplicasTest {
     @Test
-    void allPartitionsGetWhatTheClusterCanHoldEvenly() {
+    void allPartitionsGetEvenlySpreadReplicasUpToTheClusterSize() {
         Map<Integer, List<Integer>> present = new HashMap<>();
         for (int partition = 0; partition < 50; partition++) {
             present.put(partition, List.of(1));
@@ -29,7 +31,7 @@ final class MoreReplicasTest {
     }
 
     @Test
-    void nothingIsPlannedWhereThereIsNothingToGain() {
+    void nothingIsPlannedIfNoReplicaCanBeAdded() {
         assertThat(MoreReplicas.plan(Map.of(0, List.of(1, 2, 3)), List.of(1, 2, 3, 4), 3))
                 .isEmpty();
         assertThat(MoreReplicas.plan(Map.of(0, List.of(1, 2)), List.of(1, 2), 2))

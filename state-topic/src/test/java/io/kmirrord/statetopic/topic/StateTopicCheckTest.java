@@ -24,7 +24,7 @@ final class StateTopicCheckTest {
     }
 
     @Test
-    void whatWeCreateHasNothingWrong() {
+    void aTopicThatKmirrordCreatesPassesTheCheck() {
         for (int registered = 1; registered < 6; registered++) {
             assertThat(StateTopicCheck.ofState(asCreated(registered), registered)
                             .refusal())
@@ -49,7 +49,7 @@ final class StateTopicCheckTest {
     }
 
     @Test
-    void createdAsDesigned() {
+    void topicsAreCreatedWithTheIntendedSettings() {
         var created = TopicSettings.state("t", 5);
         assertThat(created.numPartitions()).isEqualTo(50);
         assertThat(created.replicationFactor()).isEqualTo((short) 3);
@@ -66,7 +66,7 @@ final class StateTopicCheckTest {
     }
 
     @Test
-    void wrongPartitionCountAndCleanupPolicyAreRefused() {
+    void wrongPartitionCountAndCleanupPolicyAreRejected() {
         TopicFacts topic = asCreated(3);
         assertThat(StateTopicCheck.ofState(new TopicFacts("t", 12, 3, topic.configs()), 3)
                         .refusal())
@@ -113,7 +113,7 @@ final class StateTopicCheckTest {
     }
 
     @Test
-    void aClusterThatMirrorsNativelyIsRefused() {
+    void aClusterThatMirrorsNativelyIsRejected() {
         assertThatThrownBy(() -> NativeMirroring.refuse(1, "__mirror_state"))
                 .isInstanceOf(StateTopicException.class)
                 .hasMessageContaining("mirror.version is finalized at 1")

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Writes of a daemon while the coordinator of its transactions is away. */
+/** Tests a daemon's writes while its transaction coordinator is unreachable. */
 final class DaemonDeliveryTest {
     private static final String TOPIC = "__mirror_state";
 
@@ -99,7 +99,7 @@ final class DaemonDeliveryTest {
         return new MockProducer<>(completes, null, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
-    /** Makes the writer ready, and takes its coordinator away. */
+    /** Initializes the writer, and makes its coordinator unreachable. */
     private void loseCoordinator() {
         MockProducer<byte[], byte[]> producer = producer(true);
         transactional.add(producer);
@@ -107,7 +107,7 @@ final class DaemonDeliveryTest {
         producer.commitTransactionException = new TimeoutException("no coordinator");
     }
 
-    /** Commits a record to partition 0, and takes the coordinator away. */
+    /** Commits a record to partition 0, and makes the coordinator unreachable. */
     private void acknowledgeAndLoseCoordinator() {
         MockProducer<byte[], byte[]> dying = producer(true);
         transactional.add(dying);
@@ -128,7 +128,7 @@ final class DaemonDeliveryTest {
     }
 
     @Test
-    void aCoordinatorThatIsGoneHoldsUpNoWriteAndALeaderlessPartitionItsOwnAlone() {
+    void aLostCoordinatorDelaysNoWriteAndALeaderlessPartitionOnlyItsOwn() {
         loseCoordinator();
         PendingWrite led = write(1, "led");
         PendingWrite leaderless = write(2, "leaderless");
@@ -145,7 +145,7 @@ final class DaemonDeliveryTest {
     }
 
     @Test
-    void transactionsGoOnOnceTheirCoordinatorIsBack() {
+    void transactionsResumeWhenTheirCoordinatorReturns() {
         loseCoordinator();
         assertThat(delivery.attempt(List.of(write(1, "a")))).isInstanceOf(Attempt.HandedOver.class);
         plain.completeNext();
@@ -159,14 +159,14 @@ final class DaemonDeliveryTest {
     }
 
     @Test
-    void aWriterThatWasTakenOverDoesNotGoOnWithoutTransactions() {
+    void aWriterThatWasTakenOverDoesNotContinueWithoutTransactions() {
         loseCoordinator();
         takenOver = true;
         assertThat(delivery.attempt(List.of(write(1, "a")))).isInstanceOf(Attempt.Fenced.class);
         assertThat(keys(plain)).isEmpty();
     }
 
-    /** Has a producer fenced in its next transaction, before the coordinator reports a newer writer. */
+    /** Fences a producer in its next transaction, before the coordinator reports a newer writer. */
     private void fenceWith(RuntimeException error) {
         MockProducer<byte[], byte[]> producer = producer(true);
         transactional.add(producer);
@@ -198,18 +198,18 @@ final class DaemonDeliveryTest {
         assertThat(delivery.attempt(List.of(write(1, "a")))).isInstanceOf(Attempt.Done.class);
     }
 
-    /** A broker that dies between a write and its answer leaves it open, too: it would hide all later states. */
+    /** A broker that dies between a write and its response also leaves the transaction open, which would hide all later states. */
     @Test
-    void aTransactionWhoseRecordsWereNeverAnsweredIsAborted() {
+    void aTransactionWhoseRecordsWereNeverAcknowledgedIsAborted() {
         loseCoordinator();
         assertThat(delivery.attempt(List.of(write(5, "a")))).isInstanceOf(Attempt.HandedOver.class);
         assertThat(aborted).containsExactly(new TopicPartition(TOPIC, 5));
     }
 
-    /** The daemon may die at any moment: what was acknowledged is in the topic at each of them. */
+    /** The daemon may die at any moment, so acknowledged records must be in the topic at all times. */
     @ParameterizedTest
     @CsvSource({"0, 1", "1, 0"})
-    void whatWasAcknowledgedAndStayedHiddenIsWrittenAgainBeforeItsTransactionIsAborted(
+    void hiddenAcknowledgedRecordsAreRewrittenBeforeTheirTransactionIsAborted(
             int unanswered, int nextPartition) {
         unansweredFinds = unanswered;
         PendingWrite write = write(nextPartition, "next");
@@ -257,9 +257,9 @@ final class DaemonDeliveryTest {
         assertThat(keys(plain)).containsExactly("slow");
     }
 
-    /** Names may not resolve in an outage: the writer tries again, and loses nothing that was acknowledged. */
+    /** Names may not resolve in an outage: the writer retries, and loses no acknowledged record. */
     @Test
-    void aClientThatCannotBeMadeEndsNoWriter() {
+    void aFailureToCreateAClientDoesNotStopTheWriter() {
         loseCoordinator();
         unresolved = true;
         PendingWrite write = write(1, "a");
@@ -270,7 +270,7 @@ final class DaemonDeliveryTest {
     }
 
     @Test
-    void aWriterThatBeginsTriesToFenceItsPredecessorFirst() {
+    void aNewWriterFirstTriesToFenceItsPredecessor() {
         MockProducer<byte[], byte[]> producer = producer(true);
         producer.initTransactionException = new TimeoutException("no coordinator");
         transactional.add(producer);

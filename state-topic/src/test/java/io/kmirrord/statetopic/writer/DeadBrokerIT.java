@@ -72,12 +72,12 @@ final class DeadBrokerIT {
     }
 
     @Test
-    void abortingThemEnds() {
+    void abortingOpenTransactionsEnds() {
         requireEnd(CALLERS, () -> new AdminOpenTransactions(config).abort(Set.of(PARTITION), 1));
     }
 
     @Test
-    void askingTheCoordinatorEnds() {
+    void queryingTheCoordinatorEnds() {
         Ownership ownership = new TimeoutOwnership(config, 1, 10_000);
         requireEnd(1, () -> assertThatThrownBy(ownership::takenOver).isInstanceOf(StateTopicException.class));
     }

@@ -17,7 +17,7 @@ final class EncodedTest {
     private static final RecordKey MIRROR = new RecordKey.Mirror("west", 1, "op");
 
     @Test
-    void recordsGoWhereTheirKeysBelongAndNullIsATombstone() {
+    void recordsArePartitionedByKeyAndNullIsATombstone() {
         var encoded = Encoded.of(
                 List.of(new StateRecord(MIRROR, null), new StateRecord(new RecordKey.Heartbeat(53), null)),
                 "t",
@@ -28,7 +28,7 @@ final class EncodedTest {
     }
 
     @Test
-    void whatCannotBeWrittenIsNamed() {
+    void anInvalidRecordIsReportedByName() {
         StateRecord wrong = new StateRecord(MIRROR, new RecordValue.Magic("kmirrord", 1));
         assertThatThrownBy(() -> Encoded.of(List.of(wrong), "t", new StateCodec()))
                 .isInstanceOf(StateTopicException.class)
