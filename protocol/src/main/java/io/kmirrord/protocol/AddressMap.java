@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Maps advertised addresses to those that are reachable from here ({@code source.address.map}): private links and port forwards give
+ * Maps advertised addresses to those that are reachable from this host ({@code source.address.map}): private links and port forwards give
  * brokers addresses that their cluster does not know. TLS still checks the advertised name. Immutable.
  *
  * @param reachable advertised address to the one to connect to; an address that is not a key is used as it is
@@ -24,8 +24,7 @@ public record AddressMap(Map<Endpoint, Endpoint> reachable) {
     }
 
     /**
-     * Reads {@code advertised=reachable,advertised=reachable,...}; blanks around the parts are ignored; the empty text
-     * is the identity.
+     * Parses {@code advertised=reachable,advertised=reachable,...}; spaces around the parts are ignored; the empty string is the identity.
      *
      * @throws IllegalArgumentException naming the entry that is malformed or whose advertised address occurs twice
      */

@@ -7,8 +7,8 @@ import java.util.random.RandomGenerator;
 /**
  * Exponential back-off with jitter. Immutable, pure.
  *
- * @param min before the first repeat
- * @param max bound, jitter included
+ * @param min delay before the first retry
+ * @param max upper bound, including jitter
  */
 public record Backoff(Duration min, Duration max) {
 
@@ -20,10 +20,10 @@ public record Backoff(Duration min, Duration max) {
     }
 
     /**
-     * Returns the wait after a number of failures in a row: min doubled each time up to max, of which the upper half is
-     * random, so that clients that lost the same broker do not come back together.
+     * Returns the delay after a number of consecutive failures: min doubled each time up to max, of which the upper half is random, so that
+     * clients that lost the same broker do not reconnect simultaneously.
      *
-     * @param failures 0 or more; 0 is no wait
+     * @param failures 0 or more; 0 gives no delay
      */
     public Duration delay(int failures, RandomGenerator random) {
         if (failures <= 0) {

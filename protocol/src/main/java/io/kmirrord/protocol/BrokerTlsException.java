@@ -14,7 +14,7 @@ public final class BrokerTlsException extends WireException {
         super(ErrorCategory.UNAUTHENTICATED, message, cause);
     }
 
-    /** Returns whether an error is one, or was caused by one. */
+    /** Returns whether an error is of this type, or was caused by one. */
     public static boolean caused(@Nullable Throwable error) {
         return error != null && (error instanceof BrokerTlsException || caused(error.getCause()));
     }

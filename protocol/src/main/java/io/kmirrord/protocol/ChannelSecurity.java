@@ -23,18 +23,18 @@ public interface ChannelSecurity {
     CompletionStage<Void> install(ChannelPipeline pipeline, Peer peer);
 
     /**
-     * Logs in.
+     * Authenticates the connection.
      *
      * @param exchange sends requests over this connection
-     * @return completes when the peer accepts requests, exceptionally (with {@link WireException}) when it does not: the
-     *     channel is closed then; on any thread
+     * @return completes when the peer accepts requests, exceptionally (with {@link WireException}) when it does not: the channel is closed
+     *     then; on any thread
      */
     CompletionStage<Session> authenticate(Exchange exchange, Peer peer);
 
-    /** Refusals so far, of all connections that log in with these credentials. */
+    /** Returns the back-off shared by all connections that authenticate with these credentials. */
     LoginBackoff backoff();
 
-    /** Returns a new PLAINTEXT, which neither encrypts nor logs in. */
+    /** Returns a new PLAINTEXT instance, which neither encrypts nor authenticates. */
     static ChannelSecurity plaintext() {
         LoginBackoff backoff = new LoginBackoff();
         return new ChannelSecurity() {
@@ -56,22 +56,22 @@ public interface ChannelSecurity {
     }
 
     /**
-     * A login that the peer has accepted.
+     * An authenticated session.
      *
-     * @param lifetimeMs after which the peer closes the connection unless it logs in again (KIP-368); 0 or less: never
+     * @param lifetimeMs after which the peer closes the connection unless it re-authenticates (KIP-368); 0 or less: never
      */
     record Session(long lifetimeMs) {
         /** Lasts as long as the connection. */
         public static final Session ENDLESS = new Session(0);
     }
 
-    /** One request at a time, before the connection is ready or while its session is renewed. */
+    /** Sends one request at a time, before the connection is ready or while its session is renewed. */
     @FunctionalInterface
     interface Exchange {
         /**
-         * Sends a request in the newest version both sides speak. May be called on any thread.
+         * Sends a request in the newest version that both sides support. May be called on any thread.
          *
-         * @return the answer, completes on the event loop; its error code is not checked
+         * @return the response, which completes on the event loop; its error code is not checked
          */
         CompletableFuture<ApiMessage> send(ApiMessage request);
     }

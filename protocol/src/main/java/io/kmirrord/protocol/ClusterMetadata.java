@@ -8,11 +8,11 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One Metadata answer. Immutable.
+ * One Metadata response. Immutable.
  *
  * @param clusterId id of the cluster; null only where the source has none
  * @param brokers live brokers by id, with the addresses that they advertise
- * @param topics the topics requested, also those with an error
+ * @param topics the topics requested, including those with an error
  */
 public record ClusterMetadata(@Nullable String clusterId, Map<Integer, Endpoint> brokers, List<Topic> topics) {
 

@@ -4,11 +4,10 @@ package io.kmirrord.protocol;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Answer of OffsetsForLeaderEpoch, or a diverging epoch of a fetch: the largest epoch at or below the one requested,
- * and the end offset of that epoch. <b>Both matter</b> (hazards.md#diverged-log-end): the offset alone may belong to a
- * lower epoch.
+ * An OffsetsForLeaderEpoch result, or a diverging epoch of a fetch: the largest epoch at or below the one requested, and the end offset of
+ * that epoch. <b>Both matter</b> (hazards.md#diverged-log-end): the offset alone may belong to a lower epoch.
  *
- * @param error NONE, or the code that was left after the retries
+ * @param error NONE, or the code that remained after the retries
  * @param leaderEpoch -1: the leader knows no epoch at or below the one requested
  * @param endOffset -1: undefined
  */

@@ -2,9 +2,9 @@
 package io.kmirrord.protocol;
 
 /**
- * One question of OffsetsForLeaderEpoch.
+ * One partition of an OffsetsForLeaderEpoch request.
  *
- * @param currentLeaderEpoch the epoch that the caller believes in, fenced by the leader; -1: not checked
+ * @param currentLeaderEpoch the epoch that the caller considers current, validated by the leader; -1: not checked
  * @param leaderEpoch the epoch whose end is requested
  */
 public record EpochQuery(int currentLeaderEpoch, int leaderEpoch) {}

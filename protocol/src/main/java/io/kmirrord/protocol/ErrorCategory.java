@@ -6,21 +6,21 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Categories of errors, by what the caller should do. */
 public enum ErrorCategory {
-    /** The same request may work later: back off and repeat. */
+    /** The same request may work later: back off and retry. */
     RETRY,
     /** The metadata of leaders, epochs or topics is stale: refresh it, route again, then retry. */
     REFRESH_METADATA,
     /**
-     * The offset requested does not exist there. Never a reason to empty a copy by itself
+     * The requested offset does not exist on the source. This alone is never a reason to empty a mirror partition
      * (hazards.md#source-data-loss): the caller decides.
      */
     POSITION,
     /**
-     * TLS or SASL failed: a setting, password or certificate has to change, here or at the source. The client tries
-     * again by itself, slowly, so that no account gets locked.
+     * TLS or SASL failed: a setting, password or certificate has to change, on this host or on the source. The client retries
+     * automatically, with a long back-off, so that no account gets locked.
      */
     UNAUTHENTICATED,
-    /** Repeating cannot help: somebody has to change a setting, a permission or a version. */
+    /** Retrying cannot help: the operator has to change a setting, a permission or a version. */
     FATAL;
 
     /** The category of a code; unknown server errors are {@link #RETRY}, the caller bounds the attempts. */

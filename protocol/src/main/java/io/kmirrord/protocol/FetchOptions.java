@@ -5,7 +5,7 @@ package io.kmirrord.protocol;
  * Limits of each fetch of a session.
  *
  * @param maxWaitMs how long the source may hold the request when there is less than minBytes, 0 or more
- * @param minBytes answer as soon as there is this much, 0 or more
+ * @param minBytes the source responds as soon as it has this many bytes, 0 or more
  * @param maxBytes size of a response, above 0; reserved from {@code ByteBudget} before the request is sent
  */
 public record FetchOptions(int maxWaitMs, int minBytes, int maxBytes) {

@@ -8,11 +8,10 @@ import org.apache.kafka.common.TopicIdPartition;
  *
  * @param partition name and id; the zero id on sources before 2.8
  * @param fetchOffset first offset wanted, 0 or more
- * @param currentLeaderEpoch the source's leader epoch as known, always set where known
- *     (hazards.md#source-without-topic-ids); -1: unknown
- * @param lastFetchedEpoch epoch of the last batch held below fetchOffset, -1 for none: the source answers a diverging
- *     epoch if its log differs there. Sources before 2.7 ignore it: ask {@link WireClient#endOffsetsForEpoch} there
- * @param maxBytes bytes wanted at most, above 0; the first batch of a response comes whole, whatever its size
+ * @param currentLeaderEpoch the source's leader epoch as known, always set where known (hazards.md#source-without-topic-ids); -1: unknown
+ * @param lastFetchedEpoch epoch of the last batch held below fetchOffset, -1 for none: the source returns a diverging epoch if its log
+ *     differs at that offset. Sources before 2.7 ignore it: use {@link WireClient#endOffsetsForEpoch} with them
+ * @param maxBytes bytes wanted at most, above 0; the first batch of a response is returned whole, regardless of its size
  */
 public record FetchPosition(
         TopicIdPartition partition, long fetchOffset, int currentLeaderEpoch, int lastFetchedEpoch, int maxBytes) {

@@ -4,8 +4,7 @@ package io.kmirrord.protocol;
 import java.util.List;
 
 /**
- * Answer of one fetch. Holds one network buffer, and its share of {@code ByteBudget}, until every partition is
- * closed. Thread-safe.
+ * The response to one fetch. Holds one network buffer, and its share of {@code ByteBudget}, until every partition is closed. Thread-safe.
  */
 public interface FetchResult extends AutoCloseable {
 

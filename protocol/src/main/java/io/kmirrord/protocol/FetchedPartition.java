@@ -5,10 +5,10 @@ import io.netty.buffer.ByteBuf;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Answer of a fetch for one partition. Thread-safe. */
+/** The fetch response for one partition. Thread-safe. */
 public interface FetchedPartition extends AutoCloseable {
 
-    /** The position that this answers. */
+    /** The position that was requested. */
     FetchPosition position();
 
     /** NONE, or the partition's error; {@link ErrorCategory#of} says what to do. */
@@ -24,20 +24,20 @@ public interface FetchedPartition extends AutoCloseable {
     @Nullable
     EpochEnd divergingEpoch();
 
-    /** Set when the source named the present leader. */
+    /** Set when the source reported the current leader. */
     @Nullable
     LeaderHint leaderHint();
 
     /**
-     * Whole record batches as they lie in the source's log; empty when there are none. A batch cut off at the end of
-     * the answer is already left out. The first batch may begin <b>below</b> the offset requested, when that lies
-     * inside a batch. Checksums are not verified: see {@link RecordBatches}.
+     * Whole record batches exactly as stored in the source's log; empty when there are none. A partial batch at the end of the response is
+     * already removed. The first batch may start <b>below</b> the offset requested, when that offset is inside a batch. Checksums are not
+     * verified: see {@link RecordBatches}.
      *
      * <p>A slice of the network buffer with indices of its own, valid until {@link #close}. Do not release it.
      */
     ByteBuf records();
 
-    /** Gives the bytes back. Idempotent; {@link #records} must not be touched afterwards. */
+    /** Releases the buffer. Idempotent; {@link #records} must not be accessed afterwards. */
     @Override
     void close();
 }

@@ -6,8 +6,8 @@ import java.net.UnknownHostException;
 import java.util.List;
 
 /**
- * Turns a host into addresses. Called on a resolver thread for each connect, so it may block; the addresses are tried
- * in order. The JVM keeps answers for {@code networkaddress.cache.ttl} seconds.
+ * Resolves a host name to addresses. Called on a resolver thread for each connect, so it may block; the addresses are tried in order. The
+ * JVM caches results for {@code networkaddress.cache.ttl} seconds.
  */
 @FunctionalInterface
 public interface HostResolver {

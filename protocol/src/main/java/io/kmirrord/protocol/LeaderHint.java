@@ -4,8 +4,7 @@ package io.kmirrord.protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The new leader by a fetch response (KIP-951; endpoint from Fetch version 16 on). Already applied to
- * {@link WireClient#leader}.
+ * The new leader according to a fetch response (KIP-951; endpoint from Fetch version 16 on). Already applied to {@link WireClient#leader}.
  *
  * @param brokerId 0 or more
  * @param leaderEpoch 0 or more

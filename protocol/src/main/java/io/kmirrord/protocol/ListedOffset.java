@@ -4,8 +4,8 @@ package io.kmirrord.protocol;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Answer of ListOffsets for one partition.
+ * The ListOffsets result for one partition.
  *
- * @param error NONE, or the code that was left after the retries; then the offset is -1
+ * @param error NONE, or the code that remained after the retries; then the offset is -1
  */
 public record ListedOffset(Errors error, long offset) {}

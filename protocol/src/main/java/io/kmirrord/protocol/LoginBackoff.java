@@ -17,21 +17,21 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spaces out attempts after {@link ErrorCategory#UNAUTHENTICATED}, so that no account gets locked: 30 to 60 s after the
- * first refusal, doubled with each further one in a row up to 5 to 10 min. Until then whoever connects is given the
- * refusal again. An accepted login ends it. Thread-safe, never blocks.
+ * Spaces out attempts after {@link ErrorCategory#UNAUTHENTICATED}, so that no account gets locked: 30 to 60 s after the first rejection,
+ * doubling with each consecutive one up to 5 to 10 min. Until then every connection attempt fails with the same error. A successful
+ * authentication ends the back-off. Thread-safe, never blocks.
  *
- * <p>A refusal concerns the broker that it came from. Credentials that two brokers have refused, and none accepted since,
- * are not shown to any other either.
+ * <p>A rejection applies to the broker that sent it. Credentials that two brokers have rejected, and none has accepted since, are not sent
+ * to any other broker either.
  */
 public final class LoginBackoff {
 
     private static final Backoff DELAYS = new Backoff(Duration.ofMinutes(1), Duration.ofMinutes(10));
 
-    /** A peer that nobody has tried for this long after its last back-off is forgotten. */
+    /** A peer is forgotten if it is not tried for this long after its last back-off. */
     private static final long FORGOTTEN_NANOS = Duration.ofHours(1).toNanos();
 
-    /** Credentials that were accepted within this time may be used by many connections at once. */
+    /** Credentials that were accepted within this time may be used by many connections concurrently. */
     private static final long TRUSTED_NANOS = Duration.ofSeconds(10).toNanos();
 
     private record Refusal(WireException error, int inARow, long untilNanos) {
@@ -46,15 +46,15 @@ public final class LoginBackoff {
     /** All guarded by this. */
     private final Map<Endpoint, Refusal> peers = new HashMap<>();
 
-    /** Endpoints that refused the credentials since the last successful login. */
+    /** Endpoints that rejected the credentials since the last successful authentication. */
     private final Set<Endpoint> refusing = new HashSet<>();
 
     private @Nullable Refusal everywhere;
     private @Nullable Long acceptedNanos;
-    /** Completes when the login that goes first is over; null when there is none. */
+    /** Completes when the leading authentication attempt ends; null when there is none. */
     private @Nullable CompletableFuture<Void> first;
 
-    /** Begins without a refusal. */
+    /** Starts with no rejections. */
     public LoginBackoff() {
         this(System::nanoTime, new Random());
     }
@@ -64,7 +64,7 @@ public final class LoginBackoff {
         this.random = random;
     }
 
-    /** Returns the refusal that still keeps us from connecting to a peer, or null. */
+    /** Returns the rejection that still blocks connections to a peer, or null. */
     public synchronized @Nullable WireException refusal(Peer peer) {
         Refusal own = peers.get(peer.advertised());
         for (Refusal refusal : new @Nullable Refusal[] {everywhere, own}) {
@@ -75,7 +75,7 @@ public final class LoginBackoff {
         return null;
     }
 
-    /** Takes up an error of category UNAUTHENTICATED that came from a peer. */
+    /** Records an UNAUTHENTICATED error from a peer. */
     public synchronized void refused(Peer peer, WireException error) {
         peers.values().removeIf(old -> nanos.getAsLong() - old.untilNanos() > FORGOTTEN_NANOS);
         peers.put(peer.advertised(), next(peers.get(peer.advertised()), error));
@@ -100,14 +100,14 @@ public final class LoginBackoff {
         acceptedNanos = nanos.getAsLong();
     }
 
-    /** Ends the present waits within a time. Logins still go one at a time, and the next refusal has its full wait. */
+    /** Caps the current back-offs at the given time. Attempts still run one at a time, and the next rejection gets its full back-off. */
     public synchronized void shorten(Duration longest) {
         long latestNanos = nanos.getAsLong() + longest.toNanos();
         peers.replaceAll((peer, refusal) -> refusal.endingBy(latestNanos));
         everywhere = everywhere == null ? null : everywhere.endingBy(latestNanos);
     }
 
-    /** Lets everybody try at once: what was refused has been changed. */
+    /** Allows all attempts immediately, because the rejected credentials have changed. */
     public synchronized void reset() {
         peers.clear();
         refusing.clear();
@@ -115,10 +115,10 @@ public final class LoginBackoff {
     }
 
     /**
-     * Runs a login and takes up its outcome. Unless these credentials were accepted just now, one login goes first and the
-     * others wait for its outcome: many connections that are lost together do not try a wrong password together.
+     * Runs an authentication attempt and records its outcome. Unless these credentials were accepted recently, one attempt goes first and
+     * the others wait for its outcome, so that connections that are lost together do not all try a wrong password.
      *
-     * @return what the login returned, or the refusal that keeps it from being tried
+     * @return the result of the attempt, or the rejection that prevents it
      */
     public <T> CompletionStage<T> login(Peer peer, Supplier<? extends CompletionStage<T>> login) {
         CompletableFuture<Void> mine = new CompletableFuture<>();

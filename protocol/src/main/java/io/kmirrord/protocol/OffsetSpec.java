@@ -5,7 +5,7 @@ package io.kmirrord.protocol;
  * Offset to look up.
  *
  * @param timestampMs ms since 1970 (0 or more), or one of the negative values of ListOffsets
- * @param currentLeaderEpoch the epoch that the caller believes in, fenced by the leader; -1: not checked
+ * @param currentLeaderEpoch the epoch that the caller considers current, validated by the leader; -1: not checked
  */
 public record OffsetSpec(long timestampMs, int currentLeaderEpoch) {
 
@@ -29,7 +29,7 @@ public record OffsetSpec(long timestampMs, int currentLeaderEpoch) {
         return new OffsetSpec(LATEST, -1);
     }
 
-    /** The same, refused by a leader of another epoch. */
+    /** Returns the same lookup, which a leader with a different epoch rejects. */
     public OffsetSpec fencedBy(int leaderEpoch) {
         return new OffsetSpec(timestampMs, leaderEpoch);
     }

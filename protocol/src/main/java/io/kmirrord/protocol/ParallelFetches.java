@@ -5,21 +5,21 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Fetches from one broker outside of any session, many at once: each has a connection of its own while it runs, since a broker answers
- * one request of a connection after the other, and since the window of one TCP connection is too small for a long line. Thread-safe.
+ * Runs concurrent sessionless fetches from one broker. Each has its own connection while it runs, because a broker processes the requests
+ * of a connection sequentially, and because the window of one TCP connection is too small for a high-latency link. Thread-safe.
  */
 public interface ParallelFetches extends AutoCloseable {
 
     /**
      * Fetches one partition, without waiting for data.
      *
-     * @param position its maxBytes are taken from the spare part of {@code ByteBudget}, at once
-     * @return empty if there is no spare memory; else completes with the answer, which the caller must close, or exceptionally with
+     * @param position its maxBytes are taken from the spare part of {@code ByteBudget}, immediately
+     * @return empty if there is no spare memory; else completes with the response, which the caller must close, or exceptionally with
      *     {@link WireException}
      */
     Optional<CompletableFuture<FetchResult>> fetch(FetchPosition position);
 
-    /** Closes the connections; what is in flight fails. Results already handed out stay valid. Idempotent, does not block. */
+    /** Closes the connections; requests in flight fail. Results already handed out stay valid. Idempotent, does not block. */
     @Override
     void close();
 }

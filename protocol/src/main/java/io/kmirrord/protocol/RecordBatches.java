@@ -22,8 +22,8 @@ public final class RecordBatches {
     private RecordBatches() {}
 
     /**
-     * Bytes of the whole batches at the start of a buffer; what follows is a batch cut off by the size limit of the
-     * fetch. Understands every message format.
+     * Bytes of the whole batches at the start of a buffer; the rest is a partial batch, caused by the size limit of the fetch. Understands
+     * every message format.
      *
      * @throws WireException (RETRY) when a length field cannot be right
      */
@@ -48,8 +48,7 @@ public final class RecordBatches {
      * Headers of all batches.
      *
      * @param records whole batches, as {@link FetchedPartition#records} gives them
-     * @throws WireException FATAL for message formats 0 and 1 (topic written before Kafka 0.11), RETRY for data that
-     *     is no batch
+     * @throws WireException FATAL for message formats 0 and 1 (topic written before Kafka 0.11), RETRY for data that is not a batch
      */
     public static List<BatchHeader> headers(ByteBuf records) {
         List<BatchHeader> headers = new ArrayList<>();
@@ -64,9 +63,9 @@ public final class RecordBatches {
     }
 
     /**
-     * Header of the batch that begins at a byte of the records.
+     * Header of the batch that starts at a byte position of the records.
      *
-     * @param position counts from the begin of the records
+     * @param position relative to the start of the records
      * @throws WireException as {@link #headers}
      */
     public static BatchHeader headerAt(ByteBuf records, int position) {
@@ -122,7 +121,7 @@ public final class RecordBatches {
     }
 
     /**
-     * Returns whether the checksum of a batch fits its bytes. Says nothing about offset and leader epoch
+     * Returns whether the checksum of a batch matches its bytes. Says nothing about offset and leader epoch
      * (hazards.md#corrupt-leader-epoch).
      */
     public static boolean checksumFits(ByteBuf records, BatchHeader header) {

@@ -9,7 +9,7 @@ public sealed interface TopicSelection {
     /** Every topic that the principal may describe. */
     record All() implements TopicSelection {}
 
-    /** Topics by name; the empty set asks for brokers and cluster id only. Nothing is created by asking. */
+    /** Topics by name; the empty set requests brokers and cluster id only. The request never creates topics. */
     record Names(Set<String> names) implements TopicSelection {
         public Names {
             names = Set.copyOf(names);

@@ -7,29 +7,27 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A client of one Kafka cluster. Nothing is connected before the first call; connections are made per broker id, made
- * anew when lost (with back-off and jitter), and closed when idle. Every connect resolves the name anew. All futures
- * fail with {@link WireException} only. Thread-safe.
+ * A client of one Kafka cluster. Nothing is connected before the first call; connections are opened per broker id, reopened when lost (with
+ * back-off and jitter), and closed when idle. Every connect resolves the name again. All futures fail with {@link WireException} only.
+ * Thread-safe.
  */
 public interface WireClient extends AutoCloseable {
 
     /**
-     * Asks any broker, trying the known ones and then the bootstrap list in turn, for the state of topics. What it
-     * answers about leaders is remembered for {@link #leader}. Fails FATAL when the answer comes from a cluster of
-     * another id than the first answer did.
+     * Requests the metadata of topics from any broker, trying the known brokers and then the bootstrap list in turn. The leaders in the
+     * response are cached for {@link #leader}. Fails with FATAL if the response has a different cluster id from the first response.
      */
     CompletableFuture<ClusterMetadata> metadata(TopicSelection topics);
 
     /**
-     * Looks up offsets at the leaders, those of open transactions included. Leaders are looked up, and looked up again on
-     * stale-leader errors, until {@link WireConfig#apiTimeout}.
+     * Looks up offsets at the leaders, those of open transactions included. Leaders are looked up, and looked up again on stale-leader
+     * errors, until {@link WireConfig#apiTimeout}.
      *
-     * @return one answer for each partition requested, with an error where it could not be had. An unreachable leader
-     *     is LEADER_NOT_AVAILABLE
+     * @return one result for each partition requested, with an error if the lookup failed. An unreachable leader is LEADER_NOT_AVAILABLE
      */
     CompletableFuture<Map<TopicPartition, ListedOffset>> listOffsets(Map<TopicPartition, OffsetSpec> partitions);
 
-    /** Asks the leaders for the end of epochs; as {@link #listOffsets}. */
+    /** Requests the end offsets of epochs from the leaders; as {@link #listOffsets}. */
     CompletableFuture<Map<TopicPartition, EpochEnd>> endOffsetsForEpoch(Map<TopicPartition, EpochQuery> partitions);
 
     /**
@@ -56,8 +54,8 @@ public interface WireClient extends AutoCloseable {
     ParallelFetches parallelFetches(int brokerId);
 
     /**
-     * The leader by the last metadata or fetch response, the higher epoch winning; empty when not known.
-     * Stale-leader errors in a fetch refresh the metadata of the topic in the background.
+     * The leader according to the last metadata or fetch response, the higher epoch winning; empty when not known. Stale-leader errors in a
+     * fetch refresh the metadata of the topic in the background.
      */
     Optional<PartitionLeader> leader(TopicPartition partition);
 
@@ -70,10 +68,10 @@ public interface WireClient extends AutoCloseable {
     /** Returns how many established connections have timed out. After a rise, other clients' connections to the cluster are suspect. */
     long timeouts();
 
-    /** Cluster id of the first metadata answer. */
+    /** Cluster id of the first metadata response. */
     Optional<String> clusterId();
 
-    /** Closes all connections and sessions; what is in flight fails. Idempotent, does not block. */
+    /** Closes all connections and sessions; requests in flight fail. Idempotent, does not block. */
     @Override
     void close();
 }

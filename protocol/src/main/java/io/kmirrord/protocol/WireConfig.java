@@ -9,20 +9,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * Settings of a client. Immutable.
  *
- * @param bootstrap where to ask for metadata first; not empty
+ * @param bootstrap the addresses for the first metadata request; not empty
  * @param clientId sent with each request, shows up in the broker's quotas and logs
  * @param addressMap see {@link AddressMap}
  * @param connectTimeout of one address
- * @param requestTimeout without an answer for this long (a fetch: plus its maxWaitMs), and without a byte of an answer
- *     arriving in that time, the connection is closed
- * @param apiTimeout how long calls that look up leaders go on trying
+ * @param requestTimeout without a response for this long (a fetch: plus its maxWaitMs), and without a byte of a response arriving in that
+ *     time, the connection is closed
+ * @param apiTimeout how long calls that look up leaders keep retrying
  * @param backoff between connects to the same broker, and between retries
  * @param idleTimeout a connection without requests for this long is closed
- * @param maxFrameBytes a response announced larger than this is refused before memory is allocated
+ * @param maxFrameBytes a response announced larger than this is rejected before memory is allocated
  * @param security TLS and SASL
  * @param resolver names to addresses
  * @param random for jitter and the order of the bootstrap list; used from several threads
- * @param clusterId the only cluster that may answer; null: the one that answers first
+ * @param clusterId the only cluster that may respond; null: the one that responds first
  */
 public record WireConfig(
         List<Endpoint> bootstrap,
@@ -102,7 +102,7 @@ public record WireConfig(
         return with(addressMap, connectTimeout, requestTimeout, apiTimeout, channelSecurity, clusterId);
     }
 
-    /** Nobody else is listened to. */
+    /** Returns a config that rejects responses from any other cluster. */
     public WireConfig withClusterId(@Nullable String id) {
         return with(addressMap, connectTimeout, requestTimeout, apiTimeout, security, id);
     }

@@ -15,14 +15,14 @@ public class WireException extends RuntimeException {
     private final ErrorCategory category;
     private final Errors error;
 
-    /** An error without a Kafka code: connection, timeout, malformed answer. */
+    /** An error without a Kafka code: connection, timeout, malformed response. */
     public WireException(ErrorCategory category, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.category = category;
         this.error = Errors.NONE;
     }
 
-    /** An error that the broker answered. */
+    /** An error that the broker returned. */
     public WireException(Errors error, String message) {
         super(message + ": " + error.name() + " (" + error.code() + "), " + error.message());
         this.category = ErrorCategory.of(error);
@@ -40,7 +40,7 @@ public class WireException extends RuntimeException {
         return found(error, message, null);
     }
 
-    /** The same, with what led to it. */
+    /** As the other overload, with a cause. */
     public static WireException found(Errors error, String message, @Nullable Throwable cause) {
         return new WireException(ErrorCategory.of(error), error, message, cause);
     }
@@ -56,8 +56,7 @@ public class WireException extends RuntimeException {
     }
 
     /**
-     * The code that the broker answered, or of what was {@link #found}; {@link Errors#NONE} when no answer was received or
-     * understood.
+     * The code that the broker returned, or the one given to {@link #found}; {@link Errors#NONE} if no response was received or understood.
      */
     public Errors error() {
         return error;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 final class AddressMapTest {
 
     @Test
-    void advertisedAddressesLeadToReachableOnes() {
+    void advertisedAddressesMapToReachableOnes() {
         AddressMap map = AddressMap.parse("b1:9092=10.0.0.5:19092, b2:9092 = [fd00::2]:19093");
         assertThat(map.resolve(new Endpoint("b1", 9092))).isEqualTo(new Endpoint("10.0.0.5", 19092));
         assertThat(map.resolve(new Endpoint("b2", 9092))).isEqualTo(new Endpoint("fd00::2", 19093));
@@ -17,12 +17,12 @@ final class AddressMapTest {
     }
 
     @Test
-    void theEmptyTextChangesNothing() {
+    void anEmptyStringIsTheIdentityMap() {
         assertThat(AddressMap.parse(" ")).isEqualTo(AddressMap.identity());
     }
 
     @Test
-    void mistakesAreRefusedByName() {
+    void invalidEntriesAreRejectedByName() {
         assertThatThrownBy(() -> AddressMap.parse("b1:9092")).hasMessageContaining("\"b1:9092\"");
         assertThatThrownBy(() -> AddressMap.parse("b1:9092=x:1,b1:9092=y:1")).hasMessageContaining("b1:9092 twice");
         assertThatThrownBy(() -> AddressMap.parse("b1:9092=x")).hasMessageContaining("\"x\"");

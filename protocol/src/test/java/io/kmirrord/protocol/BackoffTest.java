@@ -15,7 +15,7 @@ final class BackoffTest {
     private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10));
 
     @Test
-    void noFailureIsNoWait() {
+    void thereIsNoDelayWithoutAFailure() {
         assertThat(backoff.delay(0, new Random(1))).isZero();
     }
 
@@ -29,7 +29,7 @@ final class BackoffTest {
     }
 
     @Test
-    void twoClientsDoNotComeBackTogether() {
+    void twoClientsDoNotRetrySimultaneously() {
         Random random = new Random(3);
         Set<Duration> delays = new HashSet<>();
         for (int i = 0; i < 50; i++) {
@@ -39,7 +39,7 @@ final class BackoffTest {
     }
 
     @Test
-    void boundsThatMakeNoSenseAreRefused() {
+    void invalidBoundsAreRejected() {
         assertThatThrownBy(() -> new Backoff(Duration.ZERO, Duration.ofSeconds(1)))
                 .hasMessageContaining("above 0");
         assertThatThrownBy(() -> new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(1)))

@@ -11,14 +11,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class EndpointTest {
 
     @Test
-    void namesAndAddressesAreRead() {
+    void namesAndAddressesAreParsed() {
         assertThat(Endpoint.parse("kafka-1.example:9092")).isEqualTo(new Endpoint("kafka-1.example", 9092));
         assertThat(Endpoint.parse(" 10.0.0.1:1 ")).isEqualTo(new Endpoint("10.0.0.1", 1));
         assertThat(Endpoint.parse("[2001:db8::1]:9092")).isEqualTo(new Endpoint("2001:db8::1", 9092));
     }
 
     @Test
-    void whatIsPrintedCanBeReadBack() {
+    void aPrintedEndpointCanBeParsed() {
         for (String text : new String[] {"a:1", "[::1]:65535"}) {
             assertThat(Endpoint.parse(text)).hasToString(text);
         }
@@ -27,7 +27,7 @@ final class EndpointTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "host", ":9092", "host:", "host:x", "::1:9092", "[::1]9092", "[]:1", "[::1:9092", "a:9 2"})
-    void otherTextIsRefusedByName(String text) {
+    void malformedEndpointsAreRejectedByName(String text) {
         assertThatThrownBy(() -> Endpoint.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("\"" + text + "\"")
@@ -36,7 +36,7 @@ final class EndpointTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, -1, 65536})
-    void portsOutsideTheRangeAreRefused(int port) {
+    void portsOutsideTheRangeAreRejected(int port) {
         assertThatThrownBy(() -> new Endpoint("h", port)).hasMessageContaining("1 to 65535");
     }
 }

@@ -26,7 +26,7 @@ final class ErrorCategoryTest {
         "UNSUPPORTED_SASL_MECHANISM, UNAUTHENTICATED",
         "UNSUPPORTED_VERSION, FATAL",
     })
-    void codesSayWhatToDo(Errors error, ErrorCategory category) {
+    void errorCodesMapToCategories(Errors error, ErrorCategory category) {
         assertThat(ErrorCategory.of(error)).isEqualTo(category);
     }
 

@@ -47,7 +47,7 @@ final class LoginBackoffTest {
     }
 
     @Test
-    void waitsLongerAfterEachRefusalAndNotAtAllAfterASuccess() {
+    void theBackoffGrowsWithEachRejectionAndEndsAfterASuccess() {
         List<Duration> waits = new ArrayList<>();
         for (int i = 0; i < 7; i++) {
             backoff.refused(peer(1), credentials);
@@ -63,7 +63,7 @@ final class LoginBackoffTest {
     }
 
     @Test
-    void aBadCertificateOfOneBrokerLeavesTheOthersAlone() {
+    void aBadCertificateOfOneBrokerDoesNotAffectTheOthers() {
         backoff.refused(peer(1), certificate);
         backoff.refused(peer(2), certificate);
         assertThat(backoff.refusal(peer(1))).isSameAs(certificate);
@@ -71,7 +71,7 @@ final class LoginBackoffTest {
     }
 
     @Test
-    void credentialsThatTwoBrokersRefuseAreNotShownToAThird() {
+    void credentialsThatTwoBrokersRejectAreNotSentToAThird() {
         backoff.refused(peer(1), credentials);
         assertThat(backoff.refusal(peer(2))).isNull();
         backoff.refused(peer(2), credentials);
@@ -79,7 +79,7 @@ final class LoginBackoffTest {
     }
 
     @Test
-    void changedCredentialsAreTriedAtOnce() {
+    void changedCredentialsAreTriedImmediately() {
         backoff.refused(peer(1), credentials);
         backoff.refused(peer(2), credentials);
         backoff.reset();
@@ -90,7 +90,7 @@ final class LoginBackoffTest {
     }
 
     @Test
-    void credentialsThatOthersAcceptConcernOneBrokerAlone() {
+    void aRejectionAffectsOnlyOneBrokerIfOthersAcceptTheCredentials() {
         for (int i = 0; i < 3; i++) {
             backoff.refused(peer(1), credentials);
             login(backoff, 2, CompletableFuture.completedFuture("ok"));
@@ -101,7 +101,7 @@ final class LoginBackoffTest {
     }
 
     @Test
-    void oneLoginGoesFirstAndTheOthersShareItsRefusal() {
+    void oneAuthenticationGoesFirstAndTheOthersShareItsRejection() {
         AtomicInteger tried = new AtomicInteger();
         CompletableFuture<String> first = new CompletableFuture<>();
         List<CompletionStage<String>> logins = new ArrayList<>();
@@ -123,7 +123,7 @@ final class LoginBackoffTest {
     }
 
     @Test
-    void onceTheFirstIsAcceptedAllGoTogether() {
+    void afterTheFirstAuthenticationSucceedsTheOthersRunConcurrently() {
         AtomicInteger tried = new AtomicInteger();
         CompletableFuture<String> first = new CompletableFuture<>();
         CompletableFuture<String> others = new CompletableFuture<>();
@@ -142,7 +142,7 @@ final class LoginBackoffTest {
     }
 
     @Test
-    void aLostConnectionSaysNothingAboutTheCredentials() {
+    void aLostConnectionDoesNotCountAsARejection() {
         AtomicInteger tried = new AtomicInteger();
         CompletableFuture<String> first = new CompletableFuture<>();
         CompletableFuture<String> second = new CompletableFuture<>();
@@ -157,7 +157,7 @@ final class LoginBackoffTest {
     }
 
     @Test
-    void aLoginThatThrowsDoesNotHoldUpTheNext() {
+    void anAuthenticationThatThrowsDoesNotBlockTheNext() {
         var unused = backoff.<String>login(peer(1), () -> {
             throw new IllegalStateException("a defect");
         });
@@ -170,7 +170,7 @@ final class LoginBackoffTest {
     }
 
     @Test
-    void aShortenedWaitStillSpacesOutTheLogins() {
+    void aShortenedBackoffStillSpacesOutTheAttempts() {
         for (int i = 0; i < 5; i++) {
             backoff.refused(peer(1), credentials);
             backoff.refused(peer(2), credentials);

@@ -33,7 +33,7 @@ final class RecordBatchesTest {
     }
 
     @Test
-    void headersSayWhatTheBatchesSay() {
+    void parsedHeadersMatchTheBatches() {
         ByteBuf buffer = batches(2, 5);
         List<BatchHeader> headers = RecordBatches.headers(buffer);
         assertThat(headers).hasSize(2);
@@ -66,7 +66,7 @@ final class RecordBatchesTest {
     }
 
     @Test
-    void aBatchCutOffAnywhereIsLeftOut() {
+    void aPartialBatchOfAnyLengthIsOmitted() {
         ByteBuf buffer = batches(2, 5);
         int first = RecordBatches.headers(buffer).get(0).sizeInBytes();
         for (int end = 0; end <= buffer.readableBytes(); end++) {
@@ -89,7 +89,7 @@ final class RecordBatchesTest {
     }
 
     @Test
-    void oldMessageFormatsAreRefusedWithWhatToDo() {
+    void oldMessageFormatsAreRejectedWithARemedy() {
         ByteBuf buffer = batches(1);
         buffer.setByte(16, 1);
         assertThat(RecordBatches.wholeBatchBytes(buffer)).isEqualTo(buffer.readableBytes());

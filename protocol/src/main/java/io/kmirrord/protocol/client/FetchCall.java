@@ -61,13 +61,13 @@ final class FetchCall implements Call<RawFetch> {
         return state.next(version, options);
     }
 
-    /** Bounded by the client's largest frame alone: a batch that is larger than requested comes whole. */
+    /** Bounded by the client's largest frame alone: a batch that is larger than requested is returned whole. */
     @Override
     public int maxAnswerBytes() {
         return Integer.MAX_VALUE;
     }
 
-    /** From here on the budget holds what the answer really takes, more than reserved for an oversized batch. */
+    /** From now on the budget holds the actual size of the response, which exceeds the reservation for an oversized batch. */
     @Override
     public void onAnswerSize(int bytes) {
         begunNanos = System.nanoTime();

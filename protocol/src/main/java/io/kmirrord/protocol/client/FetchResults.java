@@ -23,16 +23,15 @@ import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Turns answers into results. Pure, but for the ownership of buffers. */
+/** Converts responses to results. Pure, except for the ownership of buffers. */
 final class FetchResults {
 
     private FetchResults() {}
 
     /**
-     * Reads an answer; the result owns buffer and reservation from now on.
+     * Reads a response; the result owns buffer and reservation from now on.
      *
-     * @throws WireException RETRY, if the answer names a partition that is not in the session; then the caller still
-     *     owns both
+     * @throws WireException RETRY, if the response names a partition that is not in the session; then the caller still owns both
      */
     static NettyFetchResult read(RawFetch raw, SessionState state, ByteBudget.Reservation reservation) {
         NettyFetchResult result = new NettyFetchResult(raw, reservation);
@@ -63,7 +62,7 @@ final class FetchResults {
         try {
             whole = records.slice(records.readerIndex(), RecordBatches.wholeBatchBytes(records));
         } catch (WireException e) {
-            // One bad partition must not stop the others of the answer.
+            // One bad partition must not stop the others in the response.
             error = Errors.CORRUPT_MESSAGE;
             whole = Unpooled.EMPTY_BUFFER;
         }

@@ -21,8 +21,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brokers and leaders of the cluster, the higher leader epoch winning (a broker that lags behind answers old metadata). An election
- * without a leader yet leaves the old one in place. Thread-safe.
+ * Brokers and leaders of the cluster, the higher leader epoch winning (a lagging broker returns stale metadata). An election without a
+ * leader yet leaves the old one in place. Thread-safe.
  */
 final class KnownCluster {
 
@@ -42,15 +42,13 @@ final class KnownCluster {
 
     private @Nullable String clusterId;
 
-    /**
-     * @param clusterId that must answer, null if the first answer decides
-     */
+    /** @param clusterId the required cluster id; null if the first response determines it */
     KnownCluster(@Nullable String clusterId) {
         this.clusterId = clusterId;
     }
 
     /**
-     * Checks who answers.
+     * Checks the cluster id of a response.
      *
      * @param id that the peer sent; null where it has none
      * @throws WireException FATAL if it is another cluster
@@ -60,9 +58,9 @@ final class KnownCluster {
     }
 
     /**
-     * Takes up an answer.
+     * Applies a response.
      *
-     * @throws WireException FATAL if it comes from another cluster: then nothing is taken up
+     * @throws WireException FATAL if it comes from another cluster; nothing is applied then
      */
     synchronized void update(ClusterMetadata metadata) {
         require(metadata.clusterId(), "the source reports");
@@ -120,10 +118,7 @@ final class KnownCluster {
         }
     }
 
-    /**
-     * Without a topic id the topic may be another one of that name (hazards.md#source-without-topic-ids): then the last
-     * answer counts.
-     */
+    /** Without a topic id the topic may be another one of that name (hazards.md#source-without-topic-ids): then the last response wins. */
     private void put(TopicPartition partition, int leaderId, int leaderEpoch, boolean comparable) {
         PartitionLeader known = leaders.get(partition);
         if (doubted.remove(partition) || known == null || !comparable || leaderEpoch >= known.leaderEpoch()) {
@@ -131,12 +126,12 @@ final class KnownCluster {
         }
     }
 
-    /** Lets the next answer count for these partitions, whatever its epoch: a cluster that was restored has lower ones. */
+    /** Lets the next response win for these partitions, regardless of its epoch: a restored cluster has lower epochs. */
     synchronized void doubt(Set<TopicPartition> partitions) {
         partitions.stream().filter(leaders::containsKey).forEach(doubted::add);
     }
 
-    /** Takes up the leaders of a fetch response. */
+    /** Applies the leaders of a fetch response. */
     synchronized void update(TopicPartition partition, LeaderHint hint) {
         Endpoint endpoint = hint.endpoint();
         if (endpoint != null) {

@@ -22,23 +22,23 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a lookup for many partitions to their leaders. Retries until the deadline where a leader has moved or cannot be
- * reached. Confined to one event loop.
+ * Sends a lookup for many partitions to their leaders. Retries until the deadline where a leader has moved or cannot be reached. Confined
+ * to one event loop.
  *
- * @param <Q> question about a partition
- * @param <A> answer about a partition
+ * @param <Q> query for a partition
+ * @param <A> result for a partition
  */
 final class LeaderLookup<Q, A> {
 
     /** Topics that do not exist are requested again this often: a new one may not be known everywhere yet. */
     private static final int UNKNOWN_TOPIC_ATTEMPTS = 3;
 
-    /** The question. */
+    /** One kind of lookup request. */
     interface Question<Q, A> {
-        /** Asks one broker about some partitions. Partitions may be missing in the answer. */
+        /** Queries one broker about some partitions. The response may lack some of them. */
         CompletableFuture<Map<TopicPartition, A>> ask(int brokerId, Map<TopicPartition, Q> partitions);
 
-        /** The answer that says no more than an error. */
+        /** Returns a result that contains only an error. */
         A error(Errors error);
 
         Errors errorOf(A answer);
@@ -91,7 +91,7 @@ final class LeaderLookup<Q, A> {
                 result::completeExceptionally);
     }
 
-    /** Completes when the answers are taken up; exceptionally only when nothing can help. */
+    /** Completes when the results have been applied; exceptionally only when a retry cannot help. */
     private CompletableFuture<Void> ask(int brokerId, Map<TopicPartition, Q> part) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         Futures.onDone(
@@ -148,7 +148,7 @@ final class LeaderLookup<Q, A> {
 
     private static boolean worthRepeating(Errors error, int attempt) {
         return switch (error) {
-            // The caller's epoch is old: the same question cannot get a better answer.
+            // The caller's epoch is stale: repeating the request cannot succeed.
             case NONE, FENCED_LEADER_EPOCH -> false;
             case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID -> attempt < UNKNOWN_TOPIC_ATTEMPTS;
             default -> {

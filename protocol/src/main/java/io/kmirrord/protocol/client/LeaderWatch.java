@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Updates the known leaders from fetch responses. Leader hints apply at once. Other stale-leader errors cause one
- * metadata request for all affected topics, with back-off. Thread-safe.
+ * Updates the known leaders from fetch responses. Leader hints apply immediately. Other stale-leader errors cause one metadata request for
+ * all affected topics, with back-off. Thread-safe.
  */
 final class LeaderWatch {
 
@@ -28,9 +28,9 @@ final class LeaderWatch {
     private final EventLoop loop;
     /** Topics to refresh; guarded by this. */
     private final Set<String> stale = new HashSet<>();
-    /** True if a refresh is scheduled or under way; guarded by this. */
+    /** True if a refresh is scheduled or in flight; guarded by this. */
     private boolean running;
-    /** Refreshes without an answer in a row; confined to the loop. */
+    /** Consecutive refreshes without a response; confined to the loop. */
     private int failures;
 
     private volatile boolean closed;
@@ -41,7 +41,7 @@ final class LeaderWatch {
         this.loop = loop;
     }
 
-    /** Takes up a partition of an answer, with an error, a hint or data. Called on the event loop of its session. */
+    /** Processes a partition of a response, with an error, a hint or data. Called on the event loop of its session. */
     void onPartition(FetchedPartition partition) {
         LeaderHint hint = partition.leaderHint();
         if (hint != null) {
@@ -53,7 +53,7 @@ final class LeaderWatch {
         }
     }
 
-    /** A fetch failed: what is known of the leaders of these topics may be old. */
+    /** A fetch failed, so the known leaders of these topics may be stale. */
     void onBrokerTrouble(Collection<String> topics) {
         synchronized (this) {
             stale.addAll(topics);

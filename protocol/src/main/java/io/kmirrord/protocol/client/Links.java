@@ -27,7 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
-/** The links for everything but fetches: one per broker id, one per bootstrap address. Thread-safe. */
+/** The links for everything except fetches: one per broker id, one per bootstrap address. Thread-safe. */
 final class Links implements AutoCloseable {
 
     /** The time after which a probe also tries the next broker. */
@@ -53,7 +53,7 @@ final class Links implements AutoCloseable {
         return guarded(brokers.computeIfAbsent(brokerId, this::newLink));
     }
 
-    /** A link to a broker for one user alone, who closes it. */
+    /** Returns a dedicated link to a broker, which the caller closes. */
     Link newLink(int brokerId) {
         return new Link(config, resources, () -> peer(brokerId), this::greet, connections);
     }
@@ -71,7 +71,7 @@ final class Links implements AutoCloseable {
                 .thenAccept(answer -> cluster.require(MetadataCodec.read(answer).clusterId(), connection.peer()));
     }
 
-    /** A link made while the client closes must not stay open. */
+    /** A link created while the client closes must not stay open. */
     private Link guarded(Link link) {
         if (closed) {
             link.close();
@@ -89,10 +89,10 @@ final class Links implements AutoCloseable {
     }
 
     /**
-     * Asks any broker: those that work first, then those that failed last time, then the bootstrap list; the order is
-     * random otherwise. Only when all failed the future fails, with all reasons.
+     * Sends a request to any broker: first the healthy ones, then those that failed last time, then the bootstrap list; otherwise the order
+     * is random. The future fails only when all have failed, with all reasons.
      *
-     * @param call makes the call anew for each attempt
+     * @param call creates a new call for each attempt
      */
     <R> CompletableFuture<R> sendToAny(Supplier<? extends Call<R>> call) {
         CompletableFuture<R> result = new CompletableFuture<>();
@@ -108,7 +108,8 @@ final class Links implements AutoCloseable {
     CompletableFuture<Void> probe() {
         List<Link> candidates = candidates();
         if (!bootstrap.values().containsAll(candidates)) {
-            // A bootstrap name can have been pointed to another cluster, which a probe cannot tell from this one.
+            // A bootstrap name can have been pointed to another cluster, which a probe cannot distinguish from this
+            // one.
             candidates.removeAll(bootstrap.values());
         }
         CompletableFuture<Void> result = new CompletableFuture<>();
@@ -166,7 +167,7 @@ final class Links implements AutoCloseable {
         });
     }
 
-    /** All reasons, each once; a refused login before what repeating may cure, since somebody has to change something. */
+    /** Combines the distinct reasons. An authentication failure takes precedence over retriable errors, since the operator has to act. */
     private static WireException all(List<WireException> failures) {
         // Brokers are tried in random order, and callers log a reason whenever its text changes. Bootstrap addresses
         // sort last.

@@ -22,10 +22,10 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePart
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Builds Metadata requests and reads the answers. Pure. */
+/** Builds Metadata requests and reads the responses. Pure. */
 final class MetadataCodec {
 
-    /** The first version in which asking does not create topics. */
+    /** The first version in which a request does not create topics. */
     private static final int OLDEST = 4;
 
     private MetadataCodec() {}
@@ -50,9 +50,9 @@ final class MetadataCodec {
     }
 
     /**
-     * Reads an answer.
+     * Reads a response.
      *
-     * @throws WireException if the answer as a whole is an error or names impossible addresses
+     * @throws WireException if the response as a whole is an error or contains invalid addresses
      */
     static ClusterMetadata read(MetadataResponseData answer) {
         Errors error = Errors.forCode(answer.errorCode());

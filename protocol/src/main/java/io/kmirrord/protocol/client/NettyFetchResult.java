@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Owns the network buffer and the reservation; both go when the last partition with records is closed, at once when
- * there is none. Thread-safe once started.
+ * Owns the network buffer and the reservation; both are released when the last partition with records is closed, or immediately if there is
+ * none. Thread-safe once started.
  */
 final class NettyFetchResult implements FetchResult {
 
@@ -34,7 +34,7 @@ final class NettyFetchResult implements FetchResult {
         this.overQuota = raw.message().throttleTimeMs() > 0;
     }
 
-    /** Called once, before anybody else sees the result. */
+    /** Called once, before the result is published. */
     void start(List<NettyFetchedPartition> all) {
         partitions = List.copyOf(all);
         // One more than the partitions, so that the count cannot reach 0 before all are counted.
@@ -43,7 +43,7 @@ final class NettyFetchResult implements FetchResult {
         release();
     }
 
-    /** One holder less. */
+    /** Releases one reference. */
     void release() {
         if (open.decrementAndGet() == 0) {
             frame.release();

@@ -27,12 +27,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fetch session over a link of its own. Order of a fetch: connection and end of throttling, then the reservation
- * (so that nobody holds budget while waiting for a dead broker), then the request. All state is confined to the loop
- * of the link, but for {@link #pending}.
+ * A fetch session over a link of its own. Order of a fetch: connection and end of throttling, then the reservation (so that no session
+ * holds budget while waiting for a dead broker), then the request. All state is confined to the loop of the link, except for
+ * {@link #pending}.
  */
 final class NettyFetchSession implements FetchSession {
-    /** For the end of the session at the broker. */
+    /** The timeout of the request that closes the session on the broker. */
     private static final Duration FAREWELL = Duration.ofSeconds(2);
 
     private final int brokerId;
@@ -43,7 +43,7 @@ final class NettyFetchSession implements FetchSession {
     private final LeaderWatch leaders;
     private final Consumer<NettyFetchSession> onClosed;
     private final SessionState state = new SessionState();
-    /** The fetch that has not completed; null: the next may come. */
+    /** The fetch in progress; null if the next one may start. */
     private final AtomicReference<@Nullable CompletableFuture<FetchResult>> pending = new AtomicReference<>();
 
     private @Nullable CompletableFuture<ByteBudget.Reservation> reserving;
@@ -170,7 +170,7 @@ final class NettyFetchSession implements FetchSession {
         };
     }
 
-    /** The broker may be gone: others may lead its partitions by now. */
+    /** The broker may be down, and others may lead its partitions by now. */
     private void failAndRefresh(WireException error) {
         if (!closed && error.category() != ErrorCategory.FATAL) {
             leaders.onBrokerTrouble(state.topics());
@@ -218,8 +218,8 @@ final class NettyFetchSession implements FetchSession {
     }
 
     /**
-     * Ends the session at the broker, so that its slot is free at once, then closes the link. Best effort: it is closed
-     * whatever the answer, and a broker ends unused sessions by itself.
+     * Ends the session at the broker, so that its slot is freed immediately, then closes the link. Best effort: the link is closed
+     * regardless of the response, and a broker evicts unused sessions automatically.
      */
     private void endSession() {
         FetchRequestData closing = state.closing();

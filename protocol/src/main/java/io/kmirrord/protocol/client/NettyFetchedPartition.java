@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One partition of a {@link NettyFetchResult}. Thread-safe.
  *
- * @param holdsBuffer whether it had records when the answer came
+ * @param holdsBuffer whether it had records when the response arrived
  */
 record NettyFetchedPartition(
         NettyFetchResult result,

@@ -31,7 +31,7 @@ final class NettyParallelFetches implements ParallelFetches {
     private final Consumer<NettyParallelFetches> onClosed;
     /** Guarded by this. */
     private final List<Link> links = new ArrayList<>();
-    /** Links without a fetch, the one used last first: its TCP window is still open. Guarded by this. */
+    /** Links without a fetch, most recently used first: its TCP window is still open. Guarded by this. */
     private final Deque<Link> idle = new ArrayDeque<>();
     /** Guarded by this. */
     private boolean closed;

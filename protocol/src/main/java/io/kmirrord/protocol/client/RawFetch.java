@@ -8,10 +8,10 @@ import java.util.List;
 import org.apache.kafka.common.message.FetchResponseData;
 
 /**
- * A fetch answer as it came.
+ * A fetch response as received.
  *
- * @param records one slice of the frame for each partition whose records are not null, in the order of the answer
- * @param frame the network buffer; whoever holds this record releases it once
+ * @param records one slice of the frame for each partition whose records are not null, in response order
+ * @param frame the network buffer; the holder of this record releases it once
  * @param sizeInBytes of the frame
  */
 record RawFetch(

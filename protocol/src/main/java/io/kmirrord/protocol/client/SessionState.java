@@ -23,9 +23,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * State of an incremental fetch session (KIP-227), without any I/O. A full request (epoch 0) names every partition
- * and asks for a new session; after that a request names what changed. Anything unexpected leads back to a full
- * request. Not thread-safe.
+ * State of an incremental fetch session (KIP-227), without any I/O. A full request (epoch 0) names every partition and requests a new
+ * session; after that a request names only the changes. Anything unexpected falls back to a full request. Not thread-safe.
  */
 final class SessionState {
 
@@ -64,7 +63,7 @@ final class SessionState {
         return new SessionState(false);
     }
 
-    /** Takes up what changed; a partition in both collections is changed. */
+    /** Applies the changes; a partition in both collections is changed. */
     void update(Collection<FetchPosition> newPositions, Collection<TopicIdPartition> removed) {
         // Only when most names are unused, so that a removal does not cost a pass over all partitions.
         if (Math.max(names.size(), ids.size()) > 2 * positions.size()) {
@@ -89,7 +88,7 @@ final class SessionState {
                 names.put(partition.topicId(), partition.topic());
                 ids.put(partition.topic(), partition.topicId());
             }
-            // The broker forgets after it adds: a partition that comes back must not be in both lists.
+            // The broker processes removals after additions, so a re-added partition must not be in both lists.
             boolean wasForgotten = forgotten.remove(partition);
             if (wasForgotten || !position.equals(before)) {
                 changed.add(partition);
@@ -107,7 +106,7 @@ final class SessionState {
         return positions.isEmpty();
     }
 
-    /** Returns whether every partition can be named by id; one that cannot holds the whole session to names. */
+    /** Returns whether every partition can be named by id; one that cannot forces the whole session to use names. */
     boolean canUseTopicIds() {
         return withoutId == 0;
     }
@@ -176,7 +175,7 @@ final class SessionState {
     private List<ForgottenTopic> forgottenTopics() {
         List<ForgottenTopic> topics = new ArrayList<>();
         for (TopicIdPartition partition : forgotten) {
-            // By name, a topic that was created anew is the same entry of the session: it is changed, not forgotten.
+            // By name, a recreated topic is the same entry of the session: it is changed, not forgotten.
             boolean replaced = !byId && find(partition.topic(), Uuid.ZERO_UUID, partition.partition()) != null;
             if (!replaced) {
                 topics.add(new ForgottenTopic()
@@ -201,15 +200,15 @@ final class SessionState {
                         .setSessionEpoch(FINAL_EPOCH);
     }
 
-    /** The last request had no answer: what the broker made of it is not known, so the next one is full. */
+    /** The last request got no response. Its effect on the broker is unknown, so the next request is full. */
     void reset() {
         epoch = INITIAL_EPOCH;
     }
 
     /**
-     * Takes up an answer.
+     * Applies a response.
      *
-     * @return the error of the answer as a whole; after an error the next request is full
+     * @return the top-level error of the response; after an error the next request is full
      */
     Errors handle(FetchResponseData answer) {
         Errors error = Errors.forCode(answer.errorCode());
@@ -221,7 +220,8 @@ final class SessionState {
             return error;
         }
         if (answer.sessionId() == NO_SESSION) {
-            // No session was created, or the broker ended it: go on with full requests, the served ones last.
+            // No session was created, or the broker ended it: continue with full requests, and put the partitions just
+            // served last.
             sessionId = NO_SESSION;
             reset();
             moveServedToEnd(answer);
@@ -246,7 +246,7 @@ final class SessionState {
     }
 
     /**
-     * The position of a partition in an answer, or null when it is not in the session.
+     * The position of a partition in a response, or null when it is not in the session.
      *
      * @param name used when the session names topics by name
      * @param id used when it names them by id

@@ -8,7 +8,7 @@ import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Versions that the peer supports, by its ApiVersions answer. Immutable. */
+/** Versions that the peer supports, according to its ApiVersions response. Immutable. */
 public final class ApiVersionTable {
 
     private record Range(short min, short max) {}
@@ -26,7 +26,7 @@ public final class ApiVersionTable {
     }
 
     /**
-     * The newest version within [oldest, newest] that both sides speak.
+     * The newest version within [oldest, newest] that both sides support.
      *
      * @throws WireException FATAL, naming both ranges
      */
@@ -49,7 +49,7 @@ public final class ApiVersionTable {
         return (short) version;
     }
 
-    /** The newest version that both sides speak. */
+    /** The newest version that both sides support. */
     public short newest(ApiMessageType api) {
         return newest(api, api.lowestSupportedVersion(), api.highestSupportedVersion(false));
     }

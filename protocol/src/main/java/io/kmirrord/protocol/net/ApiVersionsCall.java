@@ -10,8 +10,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * The first request of a connection, in a fixed version. A broker that does not speak that version answers
- * UNSUPPORTED_VERSION in the layout of version 0, since Kafka 2.4 with the versions it speaks (KIP-511).
+ * The first request of a connection, in a fixed version. A broker that does not support that version returns UNSUPPORTED_VERSION in the
+ * layout of version 0, since Kafka 2.4 with the versions it supports (KIP-511).
  *
  * @param fixedVersion the version to send
  */
@@ -50,7 +50,7 @@ record ApiVersionsCall(short fixedVersion, Duration timeout) implements Call<Api
         }
     }
 
-    /** The version to try after a refusal: the newest that both speak, else 0, which every broker speaks. */
+    /** The version to try after a rejection: the newest that both sides support, else 0, which every broker supports. */
     static short fallback(ApiVersionsResponseData refusal) {
         var own = refusal.apiKeys().find(ApiMessageType.API_VERSIONS.apiKey());
         int newest = own == null ? 0 : own.maxVersion();

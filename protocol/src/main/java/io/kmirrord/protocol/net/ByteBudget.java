@@ -9,10 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes of fetch responses that may be in memory or under way, over all sessions that share it
- * ({@code fetch.memory.bytes}): the bound does not grow with the number of partitions. Reservations are granted in the
- * order of asking. A response may exceed its reservation (the first batch comes whole): the excess is counted, and
- * holds up later reservations until it is given back. Thread-safe; futures complete on the thread that gave bytes back.
+ * Bytes of fetch responses that may be in memory or in flight, across all sessions that share it ({@code fetch.memory.bytes}): the bound
+ * does not grow with the number of partitions. Reservations are granted in request order. A response may exceed its reservation (the first
+ * batch is returned whole): the excess is counted, and delays later reservations until it is released. Thread-safe; futures complete on the
+ * thread that released bytes.
  */
 public final class ByteBudget {
 
@@ -21,7 +21,7 @@ public final class ByteBudget {
     private final long limit;
     /** Guarded by this. */
     private final Deque<Waiter> waiters = new ArrayDeque<>();
-    /** Guarded by this; above {@link #limit} only by oversized answers. */
+    /** Guarded by this; above {@link #limit} only by oversized responses. */
     private long reserved;
     /** Part of {@link #reserved} that was taken as spare. Guarded by this. */
     private long spare;
@@ -37,7 +37,7 @@ public final class ByteBudget {
     }
 
     /**
-     * Reserves bytes, after all who asked before.
+     * Reserves bytes, after all earlier requests.
      *
      * @param bytes above 0, at most the limit
      * @return completes when there is room; cancel it to leave the queue
@@ -57,8 +57,8 @@ public final class ByteBudget {
     }
 
     /**
-     * Reserves bytes that nobody else needs now: nothing while others wait, and no more than three quarters of the limit in total. So data
-     * that is fetched ahead, and held until what comes before it has arrived, never keeps that from arriving.
+     * Reserves bytes that no other fetch needs now: nothing while others wait, and no more than three quarters of the limit in total. Data
+     * that is fetched ahead is held until the preceding data has arrived, and thus never blocks that data.
      *
      * @param bytes above 0
      * @return null if there is no room
@@ -129,7 +129,7 @@ public final class ByteBudget {
         }
 
         /**
-         * Sets what is really held: less gives back, more takes without waiting. Nothing once released.
+         * Sets the actual size: shrinking releases bytes, and growing takes bytes without waiting. Has no effect after the release.
          *
          * @param newBytes above 0
          */
@@ -142,7 +142,7 @@ public final class ByteBudget {
             add(difference, asSpare);
         }
 
-        /** Gives everything back. Idempotent. */
+        /** Releases all bytes. Idempotent. */
         public void release() {
             int held;
             synchronized (this) {

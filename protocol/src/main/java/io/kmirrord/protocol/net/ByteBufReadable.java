@@ -44,7 +44,10 @@ public final class ByteBufReadable implements Readable {
         return buffer.readShort();
     }
 
-    /** Every element of a large array has one: of what is not records, the heap takes several times the size. */
+    /**
+     * Enforces the size limit, because every element of a large array contains an int. Data other than records takes several times its wire
+     * size on the heap.
+     */
     @Override
     public int readInt() {
         if (buffer.readerIndex() - recordBytes > Call.MOST_ANSWER_BYTES) {

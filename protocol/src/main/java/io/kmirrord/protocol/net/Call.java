@@ -7,16 +7,15 @@ import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * A request and how to understand its answer. All methods are called on the event loop of the connection.
+ * A request and the decoder of its response. All methods are called on the event loop of the connection.
  *
- * @param <R> the decoded answer
+ * @param <R> the decoded response
  */
 public interface Call<R> {
 
     /**
-     * Largest answer but for fetches. Metadata takes 42 bytes for a partition of three replicas and at most 276 for a
-     * topic: 50,000 topics of one partition, with the longest names there can be, fit into it, and so do 390,000 partitions
-     * of a few topics.
+     * The largest response, except for fetches. Metadata takes 42 bytes for a partition of three replicas and at most 276 for a topic:
+     * 50,000 topics of one partition, with the longest possible names, fit into it, and so do 390,000 partitions of a few topics.
      */
     int MOST_ANSWER_BYTES = 16 << 20;
 
@@ -28,29 +27,29 @@ public interface Call<R> {
     /** The request in that version. Called once, right before it is sent. */
     ApiMessage request(short version);
 
-    /** Returns how long to wait for the answer. */
+    /** Returns how long to wait for the response. */
     Duration timeout();
 
-    /** An answer announced larger than this closes the connection before memory is allocated. */
+    /** A response announced larger than this closes the connection before memory is allocated. */
     default int maxAnswerBytes() {
         return MOST_ANSWER_BYTES;
     }
 
-    /** The answer begins to arrive: its size in bytes, before the buffer is allocated. */
+    /** Called with the response's size in bytes when it starts to arrive, before the buffer is allocated. */
     default void onAnswerSize(int bytes) {}
 
     /**
-     * Decodes the answer.
+     * Decodes the response.
      *
      * @param frame reader index at the body; owned by this method from now on, also when it throws
-     * @throws RuntimeException when the bytes make no sense: the connection is closed
+     * @throws RuntimeException when the bytes are malformed: the connection is closed
      */
     Answer<R> decode(ByteBuf frame, short version);
 
     /**
-     * A decoded answer.
+     * A decoded response.
      *
-     * @param throttleTimeMs how long the peer asks us to be silent, 0 for not at all (KIP-219)
+     * @param throttleTimeMs how long the peer throttles this client, 0 for no throttling (KIP-219)
      */
     record Answer<R>(R value, int throttleTimeMs) {}
 }

@@ -25,13 +25,13 @@ import org.apache.kafka.common.message.ResponseHeaderData;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last handler of a pipeline: sends calls, matches answers, keeps timeouts and throttle times. A broker answers in
- * the order of asking, so the oldest call in flight owns the next frame; any other correlation id closes the
- * connection, as does a call without an answer. Confined to the event loop.
+ * The last handler of a pipeline: sends calls, matches responses, and enforces timeouts and throttle times. A broker responds in request
+ * order, so the oldest call in flight owns the next frame. Any other correlation id closes the connection, as does a call without a
+ * response. Confined to the event loop.
  */
 public final class Connection extends ChannelInboundHandlerAdapter implements BrokerConnection {
 
-    /** Far above the window of a quota. A peer that asks for weeks must be noticed: it does not answer after this time. */
+    /** Far above the window of a quota. A peer that demands weeks of throttling must be detected: it does not respond after this time. */
     private static final int MOST_THROTTLE_MS = 300_000;
 
     /**
@@ -46,7 +46,7 @@ public final class Connection extends ChannelInboundHandlerAdapter implements Br
     private final FrameReader frames;
     private final CompletableFuture<Connection> closed = new CompletableFuture<>();
     private final Deque<InFlight<?>> inFlight = new ArrayDeque<>();
-    /** Calls that wait for the end of a throttle time, for a new login or for earlier responses, in order. */
+    /** Calls that wait for the end of a throttle time, for re-authentication or for earlier responses, in order. */
     private final Deque<Runnable> held = new ArrayDeque<>();
 
     private final SessionRenewal renewal;
@@ -82,30 +82,30 @@ public final class Connection extends ChannelInboundHandlerAdapter implements Br
         return channel.isOpen();
     }
 
-    /** Completes (normally) when the connection is gone. */
+    /** Completes (normally) when the connection has closed. */
     CompletableFuture<Connection> closed() {
         return closed;
     }
 
-    /** Closed by us because nothing happened on it. */
+    /** Returns whether this side closed the connection because it was idle. */
     boolean closedIdle() {
         return idle;
     }
 
-    /** Returns whether a request of a user was answered on it: the peer is not only there, it works. */
+    /** Returns whether a caller's request has received a response on it, which shows that the peer is working and not just reachable. */
     boolean served() {
         return served;
     }
 
-    /** Returns whether calls wait: for the end of a throttle time, or for a new login. */
+    /** Returns whether calls wait: for the end of a throttle time, or for re-authentication. */
     boolean throttled() {
         return throttles > 0 || renewal.running();
     }
 
     /**
-     * A session has begun.
+     * Starts an authenticated session.
      *
-     * @param login runs again before the session ends; its outcome comes on the event loop
+     * @param login runs again before the session ends; its outcome is delivered on the event loop
      */
     void session(ChannelSecurity.Session session, Supplier<? extends CompletionStage<ChannelSecurity.Session>> login) {
         renewal.begin(session, login);
@@ -130,7 +130,7 @@ public final class Connection extends ChannelInboundHandlerAdapter implements Br
         return future;
     }
 
-    /** Runs when calls need not wait: at once, or after those that wait already. */
+    /** Runs an action when calls need not wait: immediately, or after the calls that are already waiting. */
     void whenUnthrottled(Runnable action) {
         assert channel.eventLoop().inEventLoop();
         renewal.startIfDue();
@@ -283,8 +283,8 @@ public final class Connection extends ChannelInboundHandlerAdapter implements Br
     }
 
     /**
-     * A call got no answer: later answers would come in the wrong place, so the connection goes. But while bytes keep
-     * coming it stays: on a slow link a large answer may take longer than any timeout that finds dead links in time.
+     * A call got no response: later responses would be mismatched, so the connection is closed. It stays open while bytes keep arriving,
+     * because on a slow link a large response may take longer than any timeout that detects dead links in time.
      */
     void timedOut(InFlight<?> entry) {
         if (frames.received() != entry.receivedAtStart()) {
@@ -302,7 +302,7 @@ public final class Connection extends ChannelInboundHandlerAdapter implements Br
         fail(timeout);
     }
 
-    /** Sets the listener that is told how long a call has waited in vain. */
+    /** Sets the listener that is notified of how long a timed-out call has waited. */
     void onTimeout(Consumer<Duration> listener) {
         timeoutListener = listener;
     }

@@ -28,9 +28,7 @@ import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes one connection: resolve, connect to the addresses in turn, TLS, ApiVersions, login, greeting. Thread-safe.
- */
+/** Opens one connection: resolve, connect to the addresses in turn, TLS, ApiVersions, authentication, greeting. Thread-safe. */
 final class Connector {
 
     private final WireConfig config;
@@ -149,7 +147,7 @@ final class Connector {
         Connection connection = assembled.connection();
         CompletableFuture<Void> welcomed =
                 versions(assembled).thenAccept(answer -> connection.versions(ApiVersionTable.of(answer)));
-        // What a login is refused for is taken up where it runs.
+        // An authentication failure is recorded where the authentication runs.
         Futures.onDone(welcomed, done -> {}, error -> {
             if (error.category() == ErrorCategory.UNAUTHENTICATED) {
                 security.backoff().refused(connection.peer(), error);
@@ -168,7 +166,7 @@ final class Connector {
         });
     }
 
-    /** A listener that wants a login closes the connection at the first request that is none. */
+    /** A listener that requires authentication closes the connection at the first other request. */
     private CompletableFuture<Void> greet(Connection connection) {
         return greeting.greet(connection).exceptionally(failure -> {
             WireException error = Futures.unwrap(failure);

@@ -6,10 +6,10 @@ import java.time.Duration;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** A request of an authentication exchange, in the newest version both sides speak. */
+/** A request of an authentication exchange, in the newest version that both sides support. */
 record ExchangeCall(ApiMessageType api, ApiMessage body, Duration timeout) implements Call<ApiMessage> {
 
-    /** Largest answer of a peer that is not authenticated yet. */
+    /** The largest response of a peer that is not authenticated yet. */
     static final int MOST_ANSWER_BYTES = 1 << 20;
 
     static ExchangeCall of(ApiMessage request, Duration timeout) {

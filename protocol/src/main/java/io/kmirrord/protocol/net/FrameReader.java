@@ -11,18 +11,16 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts the stream into frames, each in one buffer of exactly its size:
+ * Splits the stream into frames, each in one buffer of exactly its size:
  * <pre>
  * | length 4 | frame: length bytes, at least 4 (correlation id) |
- * </pre>
- * A length outside [4, max] is refused before anything is allocated. {@link #lend} lets the socket write straight into
- * the frame; bytes that came another way are copied. Confined to the event loop.
+ * </pre> A length outside [4, max] is rejected before anything is allocated. {@link #lend} lets the socket write straight into the frame; bytes that came another way are copied. Confined to the event loop.
  */
 final class FrameReader extends ChannelInboundHandlerAdapter {
 
     private static final int LENGTH_BYTES = 4;
     private static final int MIN_FRAME_BYTES = 4;
-    /** Type and major version at the start of a TLS alert, which is how TLS listeners answer plain text. */
+    /** Type and major version at the start of a TLS alert, which is how TLS listeners respond to plaintext. */
     private static final int TLS_ALERT = 0x1503;
 
     private final String peer;
@@ -37,13 +35,13 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
     private @Nullable ByteBuf lent;
     /** Bytes of frames received so far. */
     private long received;
-    /** After a refused length nothing in the stream can be trusted. */
+    /** After a rejected length nothing in the stream can be trusted. */
     private boolean broken;
 
     /**
      * @param peer for messages
      * @param maxFrameBytes largest length accepted
-     * @param onFrameStart called with each length before allocation; may refuse by throwing {@link WireException}
+     * @param onFrameStart called with each length before allocation; may reject the frame by throwing {@link WireException}
      */
     FrameReader(String peer, int maxFrameBytes, IntConsumer onFrameStart) {
         this.peer = peer;
@@ -51,12 +49,12 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
         this.onFrameStart = onFrameStart;
     }
 
-    /** Bytes of frames received so far, also of one that is not complete. */
+    /** Bytes of frames received so far, including an incomplete frame. */
     long received() {
         return received;
     }
 
-    /** The unfilled rest of the frame at hand, for the socket to read into; null when no frame has begun. */
+    /** The unfilled rest of the current frame, for the socket to read into; null when no frame has started. */
     @Nullable
     ByteBuf lend() {
         ByteBuf current = frame;
@@ -96,7 +94,7 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // The very buffer that was lent, not one of equal content.
+    @SuppressWarnings("ReferenceEquality") // The same buffer that was lent, not one of equal content.
     private boolean isLent(ByteBuf in) {
         return in == lent;
     }

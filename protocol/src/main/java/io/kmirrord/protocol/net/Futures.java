@@ -12,14 +12,14 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Callbacks on futures, with errors always as {@link WireException}. Pure, but for the log. */
+/** Callbacks on futures, with errors always as {@link WireException}. Pure, except for logging. */
 public final class Futures {
 
     private static final Logger LOG = LoggerFactory.getLogger(Futures.class);
 
     private Futures() {}
 
-    /** Calls one of the two, on the thread that completes the stage. What a callback throws is logged. */
+    /** Calls one of the two callbacks, on the thread that completes the stage. An exception from a callback is logged. */
     public static <T> void onDone(CompletionStage<T> stage, Consumer<T> value, Consumer<WireException> error) {
         var unused = stage.handle((result, failure) -> {
                     if (failure == null) {
@@ -40,7 +40,7 @@ public final class Futures {
         onDone(from, to::complete, to::completeExceptionally);
     }
 
-    /** Runs an action on a loop later. What it throws is logged; nothing happens once the loop has ended. */
+    /** Runs an action on a loop later. An exception from it is logged; nothing happens once the loop has ended. */
     public static void later(EventLoop loop, long delayMs, Runnable action) {
         var unused = loop.schedule(() -> runLogged(action), delayMs, TimeUnit.MILLISECONDS);
     }
@@ -53,7 +53,7 @@ public final class Futures {
         }
     }
 
-    /** The WireException inside what a stage failed with. */
+    /** Returns the WireException inside a stage's failure. */
     public static WireException unwrap(Throwable error) {
         Throwable inner = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
         return inner instanceof WireException wire

@@ -3,11 +3,11 @@ package io.kmirrord.protocol.net;
 
 import java.util.concurrent.CompletableFuture;
 
-/** The last step of connecting: whether the peer is one that may be used. Thread-safe. */
+/** The last step of connecting: checks whether the peer may be used. Thread-safe. */
 @FunctionalInterface
 public interface Greeting {
     /**
-     * Asks the peer, on the loop of the connection, which serves nobody else before.
+     * Queries the peer on the connection's loop, before the connection serves any other request.
      *
      * @return fails with {@link io.kmirrord.protocol.WireException} for a peer that may not be used: the connection is closed
      */

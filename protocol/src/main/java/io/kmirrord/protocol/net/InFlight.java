@@ -8,7 +8,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A call that was written and not yet answered. Confined to the event loop. */
+/** A call that has been sent and has no response yet. Confined to the event loop. */
 final class InFlight<R> {
 
     private final Connection connection;

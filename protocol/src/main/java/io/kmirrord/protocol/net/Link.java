@@ -13,9 +13,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps at most one connection to a peer. Connects on demand, and reconnects with back-off.
- * Everybody who asks while a connection is being made waits for that attempt and shares its outcome, so a caller that
- * repeats is slowed down by the back-off and needs none of its own. Thread-safe; futures complete on {@link #loop}.
+ * Keeps at most one connection to a peer. Connects on demand, and reconnects with back-off. All callers wait for a connection attempt in
+ * progress and share its outcome, so a caller that retries is slowed down by the back-off and needs none of its own. Thread-safe; futures
+ * complete on {@link #loop}.
  */
 public final class Link implements AutoCloseable {
 
@@ -25,19 +25,19 @@ public final class Link implements AutoCloseable {
     private final Connections connections;
     private final Supplier<Peer> peer;
 
-    /** The attempt or connection at hand; confined to the loop. */
+    /** The current attempt or connection; confined to the loop. */
     private @Nullable CompletableFuture<Connection> current;
 
-    /** Failures in a row; confined to the loop. */
+    /** Consecutive failures; confined to the loop. */
     private int failures;
 
     private volatile boolean healthy = true;
 
-    /** Closed for good; written on the loop only. */
+    /** Closed permanently; written on the loop only. */
     private volatile boolean closed;
 
     /**
-     * @param peer asked at each connect: the address of a broker may change
+     * @param peer evaluated at each connect: the address of a broker may change
      * @param greeting of each connection: something else may listen at an address by then
      */
     public Link(
@@ -58,7 +58,7 @@ public final class Link implements AutoCloseable {
         return loop;
     }
 
-    /** Returns whether a call would be sent at once. To be called on {@link #loop}. */
+    /** Returns whether a call would be sent immediately. To be called on {@link #loop}. */
     public boolean idle() {
         assert loop.inEventLoop();
         CompletableFuture<Connection> known = current;
@@ -95,7 +95,7 @@ public final class Link implements AutoCloseable {
         return CompletableFuture.completedFuture(peer).thenCompose(address -> connector.probe(address.get(), loop));
     }
 
-    /** Completes when a connection stands and no throttle time is running. */
+    /** Completes when a connection is established and no throttle time is running. */
     public CompletableFuture<Connection> ready() {
         CompletableFuture<Connection> result = new CompletableFuture<>();
         onLoop(
@@ -128,7 +128,7 @@ public final class Link implements AutoCloseable {
         try {
             target = peer.get();
         } catch (WireException e) {
-            // A broker without an address is as good as one that refuses: who repeats is slowed down as well.
+            // A broker without an address counts as one that refuses connections, so retries are slowed down as well.
             failures(failures + 1);
             CompletableFuture<Connection> unknown = new CompletableFuture<>();
             Futures.later(loop, delayMs(), () -> unknown.completeExceptionally(e));
@@ -187,7 +187,8 @@ public final class Link implements AutoCloseable {
         Futures.onDone(
                 connection.closed(),
                 gone -> {
-                    // A peer that accepts and serves nothing is as bad as one that refuses: back off further.
+                    // A peer that accepts connections but serves no request counts as one that refuses them: back off
+                    // further.
                     failures(gone.closedIdle() ? 0 : gone.served() ? 1 : failures + 1);
                     forget(attempt);
                 },
@@ -207,7 +208,7 @@ public final class Link implements AutoCloseable {
         }
     }
 
-    /** Closes the connection for good; what is in flight fails. Idempotent. */
+    /** Closes the connection permanently; requests in flight fail. Idempotent. */
     @Override
     public void close() {
         onLoop(new CompletableFuture<>(), () -> {

@@ -9,12 +9,12 @@ import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * A call whose answer is a generated message without record data; the network buffer is given back at once.
+ * A call whose response is a generated message without record data; the network buffer is released immediately.
  *
  * @param oldest oldest version that can express the request
  * @param build the request in a version
- * @param answer an empty answer to read into, made anew for each call
- * @param throttle reads the throttle time of the answer
+ * @param answer an empty response to read into, created for each call
+ * @param throttle reads the throttle time of the response
  */
 public record MessageCall<R extends ApiMessage>(
         ApiMessageType api,

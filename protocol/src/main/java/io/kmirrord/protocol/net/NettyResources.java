@@ -23,8 +23,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Resources that clients share: event loops (native epoll where there is one), resolver threads, buffers and the fetch budget.
- * One per process is enough. Thread-safe.
+ * Resources that clients share: event loops (native epoll where available), resolver threads, buffers and the fetch budget. One per process
+ * is enough. Thread-safe.
  */
 public final class NettyResources implements AutoCloseable {
 
@@ -62,7 +62,7 @@ public final class NettyResources implements AutoCloseable {
      * Starts the threads.
      *
      * @param threads event loops, 1 or more
-     * @param fetchMemoryBytes limit of the budget, above 0; a fetch larger than it is refused
+     * @param fetchMemoryBytes limit of the budget, above 0; a fetch larger than it is rejected
      */
     public static NettyResources start(int threads, long fetchMemoryBytes) {
         if (threads < 1) {
@@ -93,7 +93,7 @@ public final class NettyResources implements AutoCloseable {
         return resolvers;
     }
 
-    /** A connection to be made on a loop. */
+    /** Returns the bootstrap for a new connection on a loop. */
     Bootstrap bootstrap(EventLoop loop, int connectTimeoutMs) {
         return new Bootstrap()
                 .group(loop)

@@ -14,13 +14,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs in again before the session of a connection ends (KIP-368), so that the broker does not close it: from 85 to 95 % of
- * its lifetime on, the next call waits until all calls in flight are answered and the login has run. A connection without
- * calls is left as it is. Confined to the event loop.
+ * Re-authenticates before the session of a connection ends (KIP-368), so that the broker does not close it: from 85 to 95 % of its lifetime
+ * on, the next call waits until all calls in flight have their responses and the re-authentication has finished. A connection without calls
+ * is left as it is. Confined to the event loop.
  */
 final class SessionRenewal {
 
-    /** Brokers accept one login a second on a connection. */
+    /** Brokers accept one authentication per second on a connection. */
     private static final long SHORTEST_MS = 1_100;
 
     private static final long LONGEST_MS = Duration.ofDays(1).toMillis();
@@ -28,13 +28,13 @@ final class SessionRenewal {
     private static final double LATEST = 0.95;
 
     private enum State {
-        /** The session is young, or has no end. */
+        /** The session is not due for renewal, or does not expire. */
         VALID,
-        /** The next call waits for a new login. */
+        /** The next call waits for re-authentication. */
         DUE,
-        /** Calls wait, and what is in flight ends. */
+        /** New calls wait while the calls in flight complete. */
         DRAINING,
-        /** Calls wait, and the login runs. */
+        /** Calls wait while the re-authentication runs. */
         RUNNING
     }
 
@@ -55,7 +55,7 @@ final class SessionRenewal {
         this.onRefused = onRefused;
     }
 
-    /** A session has begun. What the peer says of its lifetime is taken for 1 s to 1 day. */
+    /** Starts a session. The lifetime that the peer reports is clamped to between 1 s and 1 day. */
     void begin(Session session, Supplier<? extends CompletionStage<Session>> loginAgain) {
         state = State.VALID;
         login = loginAgain;
@@ -66,7 +66,7 @@ final class SessionRenewal {
         }
     }
 
-    /** Returns whether calls wait for a login. */
+    /** Returns whether calls wait for re-authentication. */
     boolean running() {
         return state == State.DRAINING || state == State.RUNNING;
     }
@@ -94,7 +94,7 @@ final class SessionRenewal {
                 onRefused);
     }
 
-    /** The connection is gone. */
+    /** The connection has closed. */
     void stop() {
         state = State.VALID;
         Future<?> running = timer;

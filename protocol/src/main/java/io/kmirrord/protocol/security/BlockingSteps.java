@@ -16,8 +16,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Runs what may block or compute for long, on a few threads of one source: a hostile or slow source holds up only itself.
- * The threads end when they have nothing to do. Thread-safe.
+ * Runs steps that may block or compute for a long time, on a few threads of one source: a hostile or slow source delays only itself. The
+ * threads end when they have nothing to do. Thread-safe.
  */
 final class BlockingSteps implements AutoCloseable {
 
@@ -50,8 +50,8 @@ final class BlockingSteps implements AutoCloseable {
     /**
      * Runs a step.
      *
-     * @param what it does, for the message when it takes too long
-     * @return fails with what the step throws, or with WireException RETRY after the limit; then the thread is interrupted
+     * @param what the step's description, for the message when it takes too long
+     * @return fails with the step's exception, or with WireException RETRY after the limit; then the thread is interrupted
      */
     <T> CompletableFuture<T> run(String what, Callable<T> step) {
         CompletableFuture<T> result = new CompletableFuture<>();
@@ -84,7 +84,7 @@ final class BlockingSteps implements AutoCloseable {
         return limited;
     }
 
-    /** Lets what runs end; accepts nothing more. */
+    /** Lets running steps finish, and accepts no new ones. */
     @Override
     public void close() {
         pool.shutdown();

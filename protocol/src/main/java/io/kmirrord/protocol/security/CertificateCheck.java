@@ -16,12 +16,12 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Checks certificates of brokers as the JDK does, and says in each refusal what is wrong with the certificate. */
+/** Checks certificates of brokers as the JDK does, and states in each rejection what is wrong with the certificate. */
 final class CertificateCheck extends X509ExtendedTrustManager {
 
     private static final int MOST_NAMES = 10;
 
-    /** A refusal whose message can be shown to operators. */
+    /** A rejection whose message can be shown to operators. */
     static final class Refused extends CertificateException {
         private static final long serialVersionUID = 1L;
 

@@ -19,10 +19,10 @@ import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The certificate that a client shows to brokers. Immutable.
+ * The certificate that a client presents to brokers. Immutable.
  *
- * @param file that it was read from; empty if it stands in the settings themselves
- * @param expires when the first certificate of its chain ends: brokers refuse the client from then on
+ * @param file that it was read from; empty if it is inline in the settings
+ * @param expires when the first certificate of its chain expires: brokers reject the client from then on
  */
 public record ClientCertificate(String file, Instant expires) {
 

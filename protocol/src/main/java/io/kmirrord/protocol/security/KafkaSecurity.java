@@ -16,15 +16,15 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The security protocol of one source cluster: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL. Thread-safe. Share one among
- * all clients of the source, so that they share the login and its back-off, and close it after them.
+ * The security protocol of one source cluster: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL. Thread-safe. Share one among all clients of the
+ * source, so that they share the login and its back-off, and close it after them.
  *
- * <p>Settings never change, and key and trust stores are read once: when a file or a password changes, make a new one and
- * new clients with it. Tokens and Kerberos tickets are renewed without that.
+ * <p>Settings never change, and key and trust stores are read once: when a file or a password changes, create a new instance and new
+ * clients with it. Tokens and Kerberos tickets are renewed without that.
  */
 public final class KafkaSecurity implements ChannelSecurity, AutoCloseable {
 
-    /** An authorization server or a KDC may take long; whoever takes longer is asked again. */
+    /** An authorization server or a KDC may be slow; a request that takes longer than this is retried. */
     private static final Duration STEP_LIMIT = Duration.ofSeconds(30);
 
     private final SecuritySettings settings;
@@ -42,18 +42,18 @@ public final class KafkaSecurity implements ChannelSecurity, AutoCloseable {
     }
 
     /**
-     * Reads settings and the stores that they name. Neither connects nor logs in: that happens with the first connection.
+     * Reads settings and the stores that they name. Neither connects nor authenticates: that happens with the first connection.
      *
-     * @param clientProperties keys, values and defaults as kafka-clients have them: {@code security.protocol} (absent:
-     *     PLAINTEXT), {@code ssl.*}, {@code sasl.*}; others are ignored. OAUTHBEARER needs
-     *     {@code sasl.login.callback.handler.class} as it does there
+     * @param clientProperties keys, values and defaults as kafka-clients have them: {@code security.protocol} (absent: PLAINTEXT),
+     *     {@code ssl.*}, {@code sasl.*}; others are ignored. OAUTHBEARER needs {@code sasl.login.callback.handler.class} as it does in
+     *     kafka-clients
      * @throws IllegalArgumentException naming the setting that is missing, unreadable or not accepted; never a password
      */
     public static KafkaSecurity of(Map<String, ?> clientProperties) {
         return new KafkaSecurity(SecuritySettings.parse(clientProperties), clientProperties);
     }
 
-    /** Returns the certificate that brokers are shown, if there is one. */
+    /** Returns the certificate that is presented to brokers, if there is one. */
     public Optional<ClientCertificate> certificate() {
         return certificate;
     }
@@ -88,7 +88,7 @@ public final class KafkaSecurity implements ChannelSecurity, AutoCloseable {
         CompletableFuture<Session> session = new SaslExchange(settings.mechanism(), known, steps, exchange, peer).run();
         Futures.onDone(session, accepted -> {}, error -> {
             if (error.category() == ErrorCategory.UNAUTHENTICATED) {
-                // The next attempt reads or fetches the credentials anew.
+                // The next attempt reads or fetches the credentials again.
                 forget(known);
             }
         });

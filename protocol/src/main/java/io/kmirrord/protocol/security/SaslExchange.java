@@ -25,8 +25,8 @@ import org.apache.kafka.common.security.scram.internals.ScramMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One login on one connection: SaslHandshake, then SaslAuthenticate until the client is done and the broker's last answer
- * is read. Steps follow each other, on whatever thread the one before completed.
+ * One authentication on one connection: SaslHandshake, then SaslAuthenticate until the client is done and the broker's last response is
+ * read. Steps follow each other, on whatever thread the one before completed.
  */
 final class SaslExchange {
 
@@ -90,7 +90,7 @@ final class SaslExchange {
         }
     }
 
-    /** Sends the client's answer to a challenge; without one the exchange is over. */
+    /** Sends the client's response to a challenge; without one the exchange is over. */
     private CompletableFuture<Session> answer(
             SaslLogin.Conversation client, byte[] challenge, Session session, int round) {
         return steps.run("the response to the SASL challenge of " + peer, () -> {
@@ -110,7 +110,7 @@ final class SaslExchange {
                 });
     }
 
-    /** Its hash is computed this often, and a hostile broker may ask for 2^31 - 1. */
+    /** Its hash is computed this often, and a hostile broker may demand 2^31 - 1. */
     private void checkIterations(byte[] serverFirst) throws SaslException {
         int requested = new ScramMessages.ServerFirstMessage(serverFirst).iterations();
         int most = ScramMechanism.forMechanismName(mechanism).maxIterations();
@@ -152,7 +152,7 @@ final class SaslExchange {
         return user == null ? " with " + mechanism : " of " + user + " with " + mechanism;
     }
 
-    /** Converts a local error to a {@link WireException}. A refusal is returned unchanged. */
+    /** Converts a local error to a {@link WireException}. A rejection by the broker is returned unchanged. */
     private WireException failure(Throwable outcome) {
         Throwable cause = outcome.getCause();
         Throwable error = outcome instanceof CompletionException && cause != null ? cause : outcome;

@@ -122,7 +122,7 @@ final class SaslLogin {
         return handler;
     }
 
-    /** Begins an exchange with a broker. */
+    /** Starts an exchange with a broker. */
     Conversation begin(Peer peer) throws LoginException, SaslException {
         Login known = login();
         Subject subject = known.subject();
@@ -145,10 +145,10 @@ final class SaslLogin {
         return new Conversation(client, subject);
     }
 
-    /** One exchange, with the credentials that were valid when it began. Not thread-safe. */
+    /** One exchange, with the credentials that were valid when it started. Not thread-safe. */
     record Conversation(SaslClient client, Subject subject) {
 
-        /** Answers a challenge; null when nothing is left to say. */
+        /** Returns the response to a challenge; null when there is nothing more to send. */
         byte @Nullable [] answer(byte[] challenge) throws SaslException {
             return as(subject, () -> client.evaluateChallenge(challenge));
         }
@@ -195,7 +195,7 @@ final class SaslLogin {
         }
     }
 
-    /** Ends the login; the next exchange reads or fetches the credentials anew. */
+    /** Ends the login; the next exchange reads or fetches the credentials again. */
     synchronized void forget() {
         Login known = login;
         AuthenticateCallbackHandler handler = loginHandler;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 record SecuritySettings(SecurityProtocol protocol, Map<String, Object> values) {
 
     /**
-     * Reads what kafka-clients take; other keys are ignored.
+     * Reads the settings that kafka-clients accept; other keys are ignored.
      *
      * @throws IllegalArgumentException naming the setting
      */

@@ -21,7 +21,7 @@ import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the TLS engines of connections, from stores that kafka-clients read. Immutable, thread-safe. */
+/** Creates the TLS engines of connections, from stores that kafka-clients read. Immutable, thread-safe. */
 final class TlsEngines {
 
     private final SecuritySettings settings;
@@ -49,7 +49,7 @@ final class TlsEngines {
             stores.configure(settings.values());
             KeyStore keys = stores.keystore();
             TlsEngines engines = new TlsEngines(settings, context(settings, keys, stores.truststore()), keys != null);
-            // Unknown protocols and cipher suites are refused here, not at the first connection.
+            // Unknown protocols and cipher suites are rejected here, not at the first connection.
             engines.engine(new Endpoint("localhost", 1));
             return engines;
         } catch (KafkaException | GeneralSecurityException | IllegalArgumentException e) {
@@ -98,14 +98,14 @@ final class TlsEngines {
         return context;
     }
 
-    /** That of the key, else that of the store, as kafka-clients do. */
+    /** Returns the key password, or else the store password, as kafka-clients do. */
     private static char @Nullable [] keyPassword(SecuritySettings settings) {
         Password key = settings.password(SslConfigs.SSL_KEY_PASSWORD_CONFIG);
         Password password = key != null ? key : settings.password(SslConfigs.SSL_KEYSTORE_PASSWORD_CONFIG);
         return password == null ? null : password.value().toCharArray();
     }
 
-    /** Returns whether a client certificate can be shown. */
+    /** Returns whether a client certificate can be presented. */
     boolean ownCertificate() {
         return ownCertificate;
     }

@@ -15,8 +15,8 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns errors of TLS into errors that say what to do. As a handler behind the TLS handler it does so for errors after the
- * handshake: in TLS 1.3 a broker refuses a client certificate only then.
+ * Converts TLS errors to errors with a remedy. As a handler behind the TLS handler it does so for errors after the handshake: in TLS 1.3 a
+ * broker rejects a client certificate only then.
  */
 final class TlsFailures extends ChannelInboundHandlerAdapter {
 
@@ -25,9 +25,7 @@ final class TlsFailures extends ChannelInboundHandlerAdapter {
     private final Peer peer;
     private final boolean ownCertificate;
 
-    /**
-     * @param ownCertificate whether a client certificate can be shown
-     */
+    /** @param ownCertificate whether a client certificate can be presented */
     TlsFailures(Peer peer, boolean ownCertificate) {
         this.peer = peer;
         this.ownCertificate = ownCertificate;

@@ -54,7 +54,7 @@ public abstract class TokenLogin implements AuthenticateCallbackHandler {
         return origin;
     }
 
-    /** Returns whether there was no token for a reason that passes: the authorization server is away or out of order. */
+    /** Returns whether there was no token for a transient reason: the authorization server is unreachable or failing. */
     final boolean unavailable() {
         return unavailable;
     }

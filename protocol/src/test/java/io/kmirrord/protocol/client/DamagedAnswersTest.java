@@ -44,12 +44,12 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A source whose answers are damaged: each question ends, nothing is kept in memory, and the next answer serves. */
+/** Tests a source that sends corrupt responses: every request completes, no memory is retained, and the next response is usable. */
 final class DamagedAnswersTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final TopicPartition A0 = SourceAnswers.A0.topicPartition();
 
-    /** Memory of the network threads for one input with all good answers around it, on average. */
+    /** Average memory of the network threads for one input, including the valid responses around it. */
     private static final long MOST_BYTES = 1 << 20;
 
     private static final List<ApiMessageType> APIS = List.of(
@@ -68,9 +68,9 @@ final class DamagedAnswersTest {
     private final NettyResources resources = NettyResources.start(1, 1 << 20);
 
     /**
-     * Damage done to one answer.
+     * Damage done to one response.
      *
-     * @param nth which answer of its API, from 0
+     * @param nth the index of the response within its API, from 0
      * @param seed of the damage
      * @param whole whether the length and the correlation id are damaged too; then the source closes the connection
      */
@@ -83,7 +83,7 @@ final class DamagedAnswersTest {
     }
 
     @Test
-    void everyQuestionEndsWhateverTheSourceAnswers() {
+    void everyRequestCompletesRegardlessOfTheResponse() {
         int rounds = HostileInput.rounds(300);
         int accepted = new HostileInput("answers of a source", rounds, 16 << 20).feed(this::damage, this::isAccepted);
         assertThat(accepted).isPositive();
@@ -139,12 +139,12 @@ final class DamagedAnswersTest {
             ByteBufferAccessor bytes = new ByteBufferAccessor(ByteBuffer.wrap(apiVersions));
             return new ApiVersionsResponseData(bytes, version).throttleTimeMs() > 0;
         } catch (RuntimeException e) {
-            // As little as the client can it be read here.
+            // The test cannot parse it any more than the client can.
             return false;
         }
     }
 
-    /** Nobody is connected to whom a damaged answer names. */
+    /** The client never connects to an address from a corrupt response. */
     private WireConfig config() {
         return new WireConfig(
                 List.of(broker.address()),
@@ -179,7 +179,7 @@ final class DamagedAnswersTest {
         };
     }
 
-    /** Two fetches, and a third that must succeed unless the answers before it have led the session elsewhere. */
+    /** Two fetches, and a third that must succeed unless the earlier responses have led the session elsewhere. */
     private static boolean fetch(WireClient client) throws Exception {
         assertThat(ends(client.metadata(TopicSelection.all()))).isTrue();
         boolean accepted = true;
@@ -200,7 +200,7 @@ final class DamagedAnswersTest {
         return accepted;
     }
 
-    /** Returns whether it ended well. */
+    /** Returns whether the request succeeded. */
     private static boolean ends(CompletableFuture<?> question) throws Exception {
         try {
             question.get(LIMIT.toSeconds(), TimeUnit.SECONDS);

@@ -29,10 +29,10 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 
-/** A server that answers what a test says. Handlers are called on its one thread. */
+/** A server that responds as a test scripts it. Handlers are called on its single thread. */
 final class FakeBroker implements AutoCloseable {
 
-    /** A request as it came. */
+    /** A request as received. */
     record Received(ApiMessageType api, short version, int correlationId, ApiMessage body, Channel channel) {
         void answer(ApiMessage answer) {
             answer(answer, version);
@@ -51,7 +51,7 @@ final class FakeBroker implements AutoCloseable {
         }
     }
 
-    /** Answers a request, or not. */
+    /** Responds to a request, or ignores it. */
     interface Script {
         void on(Received request);
     }
@@ -104,7 +104,7 @@ final class FakeBroker implements AutoCloseable {
         return new Endpoint("127.0.0.1", ((InetSocketAddress) server.localAddress()).getPort());
     }
 
-    /** What came, ApiVersions included. */
+    /** Returns the received requests, including ApiVersions. */
     List<Received> received(ApiMessageType api) {
         return received.stream().filter(r -> r.api() == api).toList();
     }
@@ -121,7 +121,7 @@ final class FakeBroker implements AutoCloseable {
         clusterId = id;
     }
 
-    /** ApiVersions and Metadata (this broker, id 1, alone); nothing else is answered. */
+    /** Responds only to ApiVersions and Metadata (with this broker, id 1, as the only broker). */
     void ordinary(Received request) {
         if (request.api() == ApiMessageType.API_VERSIONS) {
             boolean refused = request.version() > newestApiVersions;

@@ -30,7 +30,7 @@ final class KnownClusterTest {
     }
 
     @Test
-    void theFirstToAnswerIsTheOnlyOneToBelieve() {
+    void onlyTheClusterThatRespondsFirstIsAccepted() {
         KnownCluster cluster = new KnownCluster(null);
         cluster.require(null, PEER);
         cluster.require("one", PEER);
@@ -69,7 +69,7 @@ final class KnownClusterTest {
     }
 
     @Test
-    void whoIsExpectedNeedNotBeTheFirst() {
+    void aConfiguredClusterIdIsEnforcedFromTheFirstResponse() {
         KnownCluster cluster = new KnownCluster("one");
         refused(cluster, "two");
         cluster.require("one", PEER);

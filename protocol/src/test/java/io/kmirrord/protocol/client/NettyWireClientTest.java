@@ -113,7 +113,7 @@ final class NettyWireClientTest {
         return answer;
     }
 
-    /** Ordinary answers, but fetches get these in turn, the last one again and again. */
+    /** Responds normally, but fetches get these responses in turn, and the last one repeatedly. */
     private void fetchAnswers(FetchResponseData... answers) {
         AtomicInteger next = new AtomicInteger();
         broker.script(request -> {
@@ -133,7 +133,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void aBrokerThatRefusesOurApiVersionsIsAskedInOneItSpeaks() throws Exception {
+    void aRejectedApiVersionsRequestIsRetriedInASupportedVersion() throws Exception {
         for (int newest : new int[] {0, 2, 3}) {
             try (FakeBroker old = new FakeBroker();
                     WireClient other = NettyWireClient.create(
@@ -149,7 +149,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void weSayWhoWeAre() throws Exception {
+    void theClientIdentifiesItself() throws Exception {
         get(client.metadata(TopicSelection.none()));
         ApiVersionsRequestData hello = (ApiVersionsRequestData)
                 broker.received(ApiMessageType.API_VERSIONS).get(0).body();
@@ -157,7 +157,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void anAnswerOfAnotherClusterIsRefused() throws Exception {
+    void aResponseFromAnotherClusterIsRejected() throws Exception {
         get(client.metadata(TopicSelection.none()));
         broker.clusterId("another");
         WireException error = failure(client.metadata(TopicSelection.none()));
@@ -167,7 +167,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void recordsAreWholeBatchesAndTheRestOfTheAnswerIsGone() throws Exception {
+    void recordsAreWholeBatchesAndAPartialBatchIsDropped() throws Exception {
         MemoryRecords whole = records(100);
         ByteBuffer cut = ByteBuffer.allocate(whole.sizeInBytes() + 30);
         cut.put(whole.buffer().duplicate()).put(whole.buffer().slice(0, 30)).flip();
@@ -202,7 +202,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void theNextFetchGoesOutWhileTheLastAnswerIsStillHeld() throws Exception {
+    void theNextFetchIsSentWhileTheLastResponseIsStillHeld() throws Exception {
         fetchAnswers(fetched(4, data(0, records(100))));
         try (FetchSession session = session();
                 FetchResult first = get(session.fetch(at(A0, 5), List.of()));
@@ -245,7 +245,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void anAnswerLargerThanAskedForIsTakenAndCounted() throws Exception {
+    void aResponseLargerThanRequestedIsAcceptedAndCounted() throws Exception {
         fetchAnswers(fetched(4, data(0, records(50_000))));
         try (FetchSession session = session();
                 FetchResult result = get(session.fetch(at(A0, 5), List.of()))) {
@@ -255,7 +255,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void aSessionThatTheBrokerForgotIsSetUpAnewUnseen() throws Exception {
+    void aSessionThatTheBrokerEvictedIsRecreatedTransparently() throws Exception {
         for (Errors error : List.of(
                 Errors.FETCH_SESSION_ID_NOT_FOUND,
                 Errors.INVALID_FETCH_SESSION_EPOCH,
@@ -280,7 +280,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void aLostConnectionFailsTheFetchAndTheNextOneNamesEverything() throws Exception {
+    void aLostConnectionFailsTheFetchAndTheNextFetchIsFull() throws Exception {
         AtomicInteger fetches = new AtomicInteger();
         broker.script(request -> {
             if (request.api() == ApiMessageType.FETCH && fetches.incrementAndGet() == 2) {
@@ -304,7 +304,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void hostileBytesFailTheFetchWithoutTakingMemory() throws Exception {
+    void hostileBytesFailTheFetchWithoutAllocatingMemory() throws Exception {
         for (int length : new int[] {-1, Integer.MIN_VALUE, 3, Integer.MAX_VALUE}) {
             broker.script(request -> {
                 if (request.api() == ApiMessageType.FETCH) {
@@ -322,7 +322,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void aHintAboutTheLeaderIsTakenUp() throws Exception {
+    void aLeaderHintIsApplied() throws Exception {
         PartitionData moved = data(0, MemoryRecords.EMPTY).setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
         moved.currentLeader().setLeaderId(8).setLeaderEpoch(12);
         FetchResponseData answer = fetched(4, moved);
@@ -362,7 +362,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void whereAnotherClusterAnswersNothingIsFetched() throws Exception {
+    void nothingIsFetchedFromAnotherCluster() throws Exception {
         try (FetchSession session = session()) {
             broker.clusterId("another");
             WireException error = failure(session.fetch(at(A0, 5), List.of()));
@@ -373,7 +373,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void noFetchLeavesDuringTheThrottleTimeOfTheSource() throws Exception {
+    void noFetchIsSentDuringTheThrottleTimeOfTheSource() throws Exception {
         fetchAnswers(fetched(4, data(0, records(10))).setThrottleTimeMs(60_000));
         try (FetchSession session = session()) {
             get(session.fetch(at(A0, 5), List.of())).close();
@@ -387,7 +387,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void aResponseThatAQuotaWithheldIsRepeatedAndOneWithRecordsIsNot() throws Exception {
+    void aFetchWithheldByAQuotaIsRetriedAndOneWithRecordsIsNot() throws Exception {
         FetchResponseData withheld = new FetchResponseData().setThrottleTimeMs(1);
         fetchAnswers(withheld, withheld, fetched(4, data(0, records(10))).setThrottleTimeMs(1));
         try (FetchSession session = session();
@@ -398,7 +398,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void aQuotaThatWithholdsEveryResponseIsNamed() throws Exception {
+    void aQuotaThatWithholdsEveryResponseIsReported() throws Exception {
         fetchAnswers(new FetchResponseData().setThrottleTimeMs(1));
         try (FetchSession session = session()) {
             assertThatThrownBy(() -> get(session.fetchUnthrottled(at(A0, 5), List.of())))
@@ -408,7 +408,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void aPartitionThatWasNotAskedForFailsTheFetch() throws Exception {
+    void aPartitionThatWasNotRequestedFailsTheFetch() throws Exception {
         fetchAnswers(fetched(4, data(9, records(10))));
         try (FetchSession session = session()) {
             assertThat(failure(session.fetch(at(A0, 5), List.of()))).hasMessageContaining("not in the fetch session");
@@ -417,7 +417,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void aClosedClientFailsWhatIsAskedOfIt() throws Exception {
+    void aClosedClientFailsAllRequests() throws Exception {
         get(client.metadata(TopicSelection.none()));
         client.close();
         assertThat(failure(client.metadata(TopicSelection.none())).category()).isEqualTo(ErrorCategory.FATAL);
@@ -426,7 +426,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void aFetchThatWaitsForItsNextConnectFailsWithTheClose() throws Exception {
+    void closingFailsAFetchThatWaitsToReconnect() throws Exception {
         FetchSession session = session();
         broker.close();
         for (int i = 0; i < 8; i++) {
@@ -438,7 +438,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void whenNobodyAnswersEveryAddressIsNamed() throws Exception {
+    void whenNoBrokerRespondsEveryAddressIsReported() throws Exception {
         try (ClosedPort port = new ClosedPort()) {
             Endpoint nobody = new Endpoint("127.0.0.1", port.port());
             WireConfig config = WireConfig.of(List.of(nobody), "test", new Random(1));

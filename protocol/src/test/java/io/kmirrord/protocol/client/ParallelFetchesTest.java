@@ -38,7 +38,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Fetches outside of sessions: at once, on connections of their own, from spare memory. */
+/** Sessionless fetches: concurrent, on dedicated connections, and from spare memory. */
 final class ParallelFetchesTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final Uuid ID = new Uuid(5, 5);
@@ -132,7 +132,7 @@ final class ParallelFetchesTest {
     }
 
     @Test
-    void severalAreUnderWayAtOnceWithoutASession() throws Exception {
+    void severalFetchesAreInFlightConcurrentlyWithoutASession() throws Exception {
         try (ParallelFetches fetches = client.parallelFetches(1)) {
             List<CompletableFuture<FetchResult>> results = new ArrayList<>();
             results.add(fetches.fetch(at(5)).orElseThrow());
@@ -167,7 +167,7 @@ final class ParallelFetchesTest {
                 three.add(fetches.fetch(at(offset)).orElseThrow());
             }
             assertThat(fetches.fetch(at(8))).isEmpty();
-            // Each has its own connection, so they can arrive in any order: all are answered first.
+            // Each has its own connection, so they can arrive in any order: respond to all of them first.
             for (int i = 0; i < three.size(); i++) {
                 received().answer(answer(Errors.NONE));
             }
@@ -192,7 +192,7 @@ final class ParallelFetchesTest {
     }
 
     @Test
-    void aRefusalAndACloseFailTheFetch() throws Exception {
+    void aRejectionOrACloseFailsTheFetch() throws Exception {
         ParallelFetches fetches = client.parallelFetches(1);
         CompletableFuture<FetchResult> refused = fetches.fetch(at(5)).orElseThrow();
         received().answer(answer(Errors.UNKNOWN_TOPIC_ID));

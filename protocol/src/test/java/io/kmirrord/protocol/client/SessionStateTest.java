@@ -59,7 +59,7 @@ final class SessionStateTest {
     }
 
     @Test
-    void theFirstRequestNamesAllAndLaterOnesWhatChanged() {
+    void theFirstRequestIsFullAndLaterOnesAreIncremental() {
         inSession(a(0, 10), a(1, 20));
         state.update(List.of(a(1, 21), a(0, 10)), List.of());
         FetchRequestData second = state.next(NEWEST, OPTIONS);
@@ -108,7 +108,7 @@ final class SessionStateTest {
     }
 
     @Test
-    void aPartitionThatComesBackIsNotForgottenByTheSameRequest() {
+    void aReaddedPartitionIsNotForgottenByTheSameRequest() {
         inSession(a(0, 10), a(1, 20));
         state.update(List.of(), List.of(a(1, 20).partition()));
         state.update(List.of(a(1, 20)), List.of());
@@ -118,7 +118,7 @@ final class SessionStateTest {
     }
 
     @Test
-    void aTopicCreatedAnewIsNotForgottenByItsName() {
+    void aRecreatedTopicIsNotForgottenByItsName() {
         state.update(List.of(a(0, 10)), List.of());
         state.next(12, OPTIONS);
         state.handle(answer(9));
@@ -130,7 +130,7 @@ final class SessionStateTest {
     }
 
     @Test
-    void aSessionThatTheBrokerForgotIsSetUpAnewWithAllPositions() {
+    void aSessionThatTheBrokerEvictedIsRecreatedWithAllPositions() {
         inSession(a(0, 10), a(1, 20));
         state.update(List.of(a(0, 11)), List.of());
         state.next(NEWEST, OPTIONS);
@@ -143,7 +143,7 @@ final class SessionStateTest {
     }
 
     @Test
-    void aRequestWithoutAnAnswerLeadsToAFullOneThatEndsTheOldSession() {
+    void aRequestWithoutAResponseLeadsToAFullOneThatEndsTheOldSession() {
         inSession(a(0, 10), a(1, 20));
         state.update(List.of(a(0, 11)), List.of(a(1, 20).partition()));
         state.next(NEWEST, OPTIONS);
@@ -155,7 +155,7 @@ final class SessionStateTest {
     }
 
     @Test
-    void withoutASessionEveryRequestIsFullAndTheServedGoLast() {
+    void withoutASessionEveryRequestIsFullAndServedPartitionsGoLast() {
         state.update(List.of(a(0, 10), a(1, 20), a(2, 30)), List.of());
         state.next(NEWEST, OPTIONS);
         FetchResponseData served = answer(0);
@@ -181,7 +181,7 @@ final class SessionStateTest {
     }
 
     @Test
-    void answersAreFoundByIdOrByNameAsTheVersionSays() {
+    void responsesAreMatchedByIdOrByNameDependingOnTheVersion() {
         inSession(a(0, 10));
         assertThat(state.find("", A, 0)).isEqualTo(a(0, 10));
         assertThat(state.find("", A_ANEW, 0)).isNull();

@@ -26,7 +26,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
-/** Good answers of a source with one broker, 1, and one partition, a-0, which it leads in epoch 3. */
+/** Valid responses of a source with one broker, 1, and one partition, a-0, which it leads in epoch 3. */
 record SourceAnswers(FakeBroker broker) {
     static final TopicIdPartition A0 = new TopicIdPartition(new Uuid(5, 5), 0, "a");
     private static final int SESSION = 4;
@@ -35,7 +35,7 @@ record SourceAnswers(FakeBroker broker) {
         request.send(frame(request));
     }
 
-    /** The whole answer, with its length. */
+    /** The whole response, with its length. */
     ByteBuf frame(FakeBroker.Received request) {
         return Answers.frame(request.correlationId(), body(request), request.version());
     }

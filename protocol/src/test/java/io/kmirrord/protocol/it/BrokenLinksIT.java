@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Two brokers behind relays, which only the address map leads to. */
+/** Two brokers behind relays that are reachable only through the address map. */
 @Tag("sources")
 final class BrokenLinksIT {
 
@@ -191,7 +191,7 @@ final class BrokenLinksIT {
             reader.readTo(ends(partitions), LIMIT);
             assertThat(partitions).anyMatch(p -> reader.bytes(p).length > 3 << 20);
             for (TopicPartition partition : partitions) {
-                // Of the leader: each replica of a compacted partition cleans for itself.
+                // Uses the leader's log: each replica of a compacted partition is cleaned independently.
                 int leader = client.leader(partition).orElseThrow().brokerId();
                 byte[] inLog = PartitionFiles.read(cluster().node(leader).logDirs(), partition);
                 expectEqual(reader, partition, PartitionFiles.from(inLog, reader.start(partition)));
@@ -247,7 +247,7 @@ final class BrokenLinksIT {
     }
 
     @Test
-    void aReaderOutlivesABrokerKilledWithoutWarning() throws Exception {
+    void aReaderSurvivesABrokerKilledWithoutWarning() throws Exception {
         List<TopicPartition> partitions = create("killed", 4);
         MixedLoad load = new MixedLoad(cluster().bootstrapServers());
         load.writeAll(partitions);
@@ -265,7 +265,7 @@ final class BrokenLinksIT {
     }
 
     @Test
-    void aReaderOutlivesLinksThatAreCutResetOrSilent() throws Exception {
+    void aReaderSurvivesLinksThatAreClosedResetOrSilent() throws Exception {
         List<TopicPartition> partitions = create("broken", 2);
         MixedLoad load = new MixedLoad(cluster().bootstrapServers());
         load.writeAll(partitions);
@@ -279,7 +279,7 @@ final class BrokenLinksIT {
                 reader.round();
                 int before = reader.troubles().size();
                 load.write(partitions, 10, Map.of());
-                // Again and again: between two fetches a new connection is made unseen.
+                // Repeatedly, because the client reconnects transparently between two fetches.
                 var repeated = faults.scheduleAtFixedRate(fault, 0, 30, TimeUnit.MILLISECONDS);
                 assertThat(untilTrouble(reader, before)).isTrue();
                 repeated.cancel(false);
@@ -293,7 +293,7 @@ final class BrokenLinksIT {
         }
     }
 
-    /** Reads on until something was in the way. */
+    /** Keeps reading until an error has occurred. */
     private static boolean untilTrouble(Reader reader, int before) {
         return Poll.until(LIMIT, () -> {
             try {
@@ -306,7 +306,7 @@ final class BrokenLinksIT {
     }
 
     @Test
-    void aBrokerThatCannotBeReachedIsNamedWithTheAddressItAdvertises() throws Exception {
+    void anUnreachableBrokerIsReportedWithItsAdvertisedAddress() throws Exception {
         Endpoint first = Endpoint.parse(cluster().node(1).address());
         Endpoint second = Endpoint.parse(cluster().node(2).address());
         try (ClosedPort closed = new ClosedPort()) {

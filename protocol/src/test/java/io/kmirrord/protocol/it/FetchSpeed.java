@@ -39,7 +39,7 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * Measures fetching in plain text and with TLS, by hand: {@code java -cp TEST_CLASS_PATH io.kmirrord.protocol.it.FetchSpeed
+ * Measures fetching in plaintext and with TLS. Run it manually: {@code java -cp TEST_CLASS_PATH io.kmirrord.protocol.it.FetchSpeed
  * [GIGABYTES]}. Prints MB/s and the CPU time of this process for each gigabyte.
  */
 public final class FetchSpeed {
@@ -54,7 +54,7 @@ public final class FetchSpeed {
         long bytes = (long) (Double.parseDouble(arguments.length == 0 ? "4" : arguments[0]) * (1 << 30));
         Path dir = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "speed");
         SecuredListeners listeners = new SecuredListeners(CertificateAuthority.create(dir));
-        // The launcher's brokers use the first compiler alone, which knows no instructions for AES.
+        // The launcher's brokers use only the C1 compiler, which has no AES intrinsics.
         try (KafkaCluster cluster = listeners
                 .addTo(KafkaCluster.builder()
                         .jvmOption("-XX:TieredStopAtLevel=4")
@@ -125,7 +125,7 @@ public final class FetchSpeed {
         }
     }
 
-    /** After the last batch, or the beginning again. */
+    /** Returns the position after the last batch, or wraps around to the start. */
     private static FetchPosition next(FetchedPartition fetched) {
         FetchPosition at = fetched.position();
         long next = at.fetchOffset();

@@ -29,7 +29,7 @@ final class MixedLoad {
         this.bootstrap = bootstrap;
     }
 
-    /** Every kind into each partition. */
+    /** Writes every kind of batch to each partition. */
     void writeAll(List<TopicPartition> partitions) throws Exception {
         for (String codec : CODECS) {
             write(partitions, 40, Map.of("compression.type", codec));
@@ -84,8 +84,8 @@ final class MixedLoad {
     private KafkaProducer<byte[], byte[]> producer(Map<String, Object> settings) {
         Map<String, Object> all = new HashMap<>(Map.of(
                 "bootstrap.servers", bootstrap, "max.request.size", 4 << 20, "linger.ms", 5, "batch.size", 8 << 10));
-        // With more, a broker that has just created the topic can refuse the first batch and take the second: the
-        // first is then out of sequence for ever.
+        // With more, a broker that has just created the topic can reject the first batch and accept the second: the
+        // first is then out of sequence permanently.
         all.put("max.in.flight.requests.per.connection", 1);
         all.putAll(settings);
         return new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());

@@ -38,7 +38,7 @@ final class PartitionFiles {
         return bytes.toByteArray();
     }
 
-    /** The batches that reach to an offset or beyond it: what a log start offset inside a segment leaves readable. */
+    /** The batches that end at or after an offset: the part that a log start offset inside a segment leaves readable. */
     static byte[] from(byte[] log, long offset) {
         ByteBuf all = Unpooled.wrappedBuffer(log);
         for (BatchHeader batch : RecordBatches.headers(all)) {

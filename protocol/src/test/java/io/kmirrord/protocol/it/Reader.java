@@ -78,17 +78,17 @@ final class Reader implements AutoCloseable {
         listed.forEach((partition, start) -> starts.put(partition, start.offset()));
     }
 
-    /** Where reading began. */
+    /** The offset at which reading started. */
     long start(TopicPartition partition) {
         return starts.getOrDefault(partition, 0L);
     }
 
-    /** Asks one broker for everything, whoever leads. */
+    /** Fetches all partitions from one broker, regardless of their leaders. */
     void fetchOnceFrom(int broker) throws Exception {
         fetchFrom(broker, positions.keySet());
     }
 
-    /** What was in the way, in order. */
+    /** The errors encountered, in order. */
     List<String> troubles() {
         return troubles;
     }

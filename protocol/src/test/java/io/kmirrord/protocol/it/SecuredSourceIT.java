@@ -34,7 +34,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One broker with a listener for each way to log in: the right credentials get in, wrong ones get an error that says what is wrong. */
+/**
+ * One broker with a listener for each authentication method: valid credentials are accepted, and invalid ones get an error that states the
+ * problem.
+ */
 @Tag("security")
 final class SecuredSourceIT {
 
@@ -98,7 +101,7 @@ final class SecuredSourceIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"})
-    void everyMechanismWithAPasswordLogsInWithAndWithoutTls(String mechanism) throws Exception {
+    void everyPasswordMechanismAuthenticatesWithAndWithoutTls(String mechanism) throws Exception {
         connects(listeners.client(Listener.SASL, mechanism));
         connects(listeners.client(Listener.SASL_TLS, mechanism));
     }
@@ -129,7 +132,7 @@ final class SecuredSourceIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"PLAIN", "SCRAM-SHA-256"})
-    void aWrongPasswordIsNamed(String mechanism) throws Exception {
+    void aWrongPasswordIsReported(String mechanism) throws Exception {
         Map<String, Object> client = listeners.client(Listener.SASL_TLS, mechanism);
         client.computeIfPresent(
                 "sasl.jaas.config", (key, jaas) -> String.valueOf(jaas).replace("password=\"", "password=\"no "));
@@ -161,7 +164,7 @@ final class SecuredSourceIT {
         "PLAINTEXT, SASL, may require authentication",
         "SASL_SSL, TLS, does not use SASL on this listener",
     })
-    void aListenerOfAnotherProtocolIsNamed(String protocol, Listener listener, String hint) throws Exception {
+    void aListenerOfAnotherProtocolIsReported(String protocol, Listener listener, String hint) throws Exception {
         Map<String, Object> client = listeners.client(Listener.SASL, "PLAIN");
         client.put("bootstrap.servers", listeners.address(listener));
         client.put("security.protocol", protocol);

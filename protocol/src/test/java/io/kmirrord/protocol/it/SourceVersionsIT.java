@@ -39,7 +39,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** One broker of each version: what the client tells is what the broker has, byte for byte. */
+/** One broker of each version: the client returns the broker's data byte for byte. */
 @Tag("versions")
 final class SourceVersionsIT {
 
@@ -55,7 +55,7 @@ final class SourceVersionsIT {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void everyBatchArrivesAsItLiesInTheLog(KafkaVersion version) throws Exception {
+    void everyBatchArrivesExactlyAsStoredInTheLog(KafkaVersion version) throws Exception {
         KafkaCluster cluster = CLUSTERS.start(
                 "source-" + version,
                 KafkaCluster.builder()

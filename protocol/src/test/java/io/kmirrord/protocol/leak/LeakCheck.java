@@ -32,7 +32,7 @@ public final class LeakCheck implements AfterAllCallback {
     private static final class RecordingFactory extends ResourceLeakDetectorFactory {
         @Override
         @SuppressWarnings(
-                "deprecation") // The one abstract method there is; its argument without use is what is deprecated.
+                "deprecation") // This is the only abstract method; it is deprecated because of its unused argument.
         public <T> ResourceLeakDetector<T> newResourceLeakDetector(
                 Class<T> resource, int samplingInterval, long maxActive) {
             return new RecordingDetector<>(resource, samplingInterval);

@@ -16,7 +16,7 @@ final class LeakCheckTest {
     }
 
     @Test
-    void aBufferThatIsReleasedIsNot() {
+    void aReleasedBufferIsNotReported() {
         ByteBufAllocator.DEFAULT.directBuffer(64).release();
         assertThat(LeakCheck.collect()).isEmpty();
     }

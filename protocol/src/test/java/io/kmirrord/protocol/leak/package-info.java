@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Fails tests that lose network buffers. */
+/** Fails tests that leak network buffers. */
 @NullMarked
 package io.kmirrord.protocol.leak;
 

@@ -20,7 +20,7 @@ final class ByteBudgetTest {
     private final ByteBudget budget = new ByteBudget(100);
 
     @Test
-    void thoseWhoFindNoRoomWaitInTheOrderOfAsking() {
+    void reservationsWaitInRequestOrder() {
         Reservation first = budget.reserve(80).join();
         CompletableFuture<Reservation> large = budget.reserve(60);
         CompletableFuture<Reservation> small = budget.reserve(10);
@@ -36,7 +36,7 @@ final class ByteBudgetTest {
     }
 
     @Test
-    void anAnswerLargerThanReservedIsCountedAndHoldsUpOthers() {
+    void aResponseLargerThanReservedIsCountedAndDelaysOthers() {
         Reservation oversized = budget.reserve(50).join();
         oversized.resize(500);
         assertThat(budget.reservedBytes()).isEqualTo(500);
@@ -48,7 +48,7 @@ final class ByteBudgetTest {
     }
 
     @Test
-    void anAnswerSmallerThanReservedGivesTheRestToOthers() {
+    void aResponseSmallerThanReservedReleasesTheRest() {
         Reservation reservation = budget.reserve(100).join();
         CompletableFuture<Reservation> next = budget.reserve(90);
         reservation.resize(10);
@@ -73,7 +73,7 @@ final class ByteBudgetTest {
     }
 
     @Test
-    void releasingTwiceGivesBackOnce() {
+    void releaseIsIdempotent() {
         Reservation kept = budget.reserve(40).join();
         Reservation released = budget.reserve(40).join();
         released.release();
@@ -85,7 +85,7 @@ final class ByteBudgetTest {
     }
 
     @Test
-    void whoLeavesTheQueueLetsOthersPass() {
+    void aCancelledReservationUnblocksLaterOnes() {
         Reservation held = budget.reserve(50).join();
         CompletableFuture<Reservation> leaving = budget.reserve(60);
         CompletableFuture<Reservation> next = budget.reserve(50);
@@ -97,7 +97,7 @@ final class ByteBudgetTest {
     }
 
     @Test
-    void impossibleSizesAreRefusedWithTheLimit() {
+    void invalidSizesAreRejectedWithTheLimit() {
         assertThatThrownBy(() -> budget.reserve(101)).hasMessageContaining("1 to 100 (fetch.memory.bytes)");
         assertThatThrownBy(() -> budget.reserve(0)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new ByteBudget(0)).isInstanceOf(IllegalArgumentException.class);

@@ -67,12 +67,12 @@ final class ConnectionTest {
                 Duration.ofSeconds(30)));
     }
 
-    /** As {@link #ask}, where the answer does not matter. */
+    /** As {@link #ask}, where the response does not matter. */
     private void askSomething() {
         var unused = ask();
     }
 
-    /** The correlation id of the next request that went out, -1 when there is none. */
+    /** The correlation id of the next request that was sent, -1 when there is none. */
     private int sent() {
         ByteBuf request = channel.readOutbound();
         if (request == null) {
@@ -102,7 +102,7 @@ final class ConnectionTest {
     }
 
     @Test
-    void requestsAreSentWithoutWaitingAndAnswersFindThem() {
+    void requestsArePipelinedAndResponsesAreMatchedToThem() {
         CompletableFuture<MetadataResponseData> first = ask();
         CompletableFuture<MetadataResponseData> second = ask();
         assertThat(sent()).isZero();
@@ -152,14 +152,14 @@ final class ConnectionTest {
     }
 
     @Test
-    void bytesThatNobodyAskedForEndTheConnection() {
+    void unsolicitedBytesCloseTheConnection() {
         channel.writeInbound(Unpooled.buffer().writeInt(100));
         assertThat(channel.isOpen()).isFalse();
         assertThat(error(ask())).hasMessageContaining("with no request in flight");
     }
 
     @Test
-    void anAnswerThatCannotBeReadEndsTheConnection() {
+    void anUnreadableResponseClosesTheConnection() {
         CompletableFuture<MetadataResponseData> asked = ask();
         channel.writeInbound(
                 Unpooled.buffer().writeInt(12).writeInt(0).writeInt(0).writeInt(Integer.MAX_VALUE));
@@ -168,7 +168,7 @@ final class ConnectionTest {
     }
 
     @Test
-    void bytesAfterAnAnswerAreNotIgnored() {
+    void bytesAfterAResponseAreNotIgnored() {
         CompletableFuture<MetadataResponseData> asked = ask();
         ByteBuf frame = Answers.frame(0, new MetadataResponseData(), VERSION);
         frame.setInt(0, frame.getInt(0) + 2);
@@ -177,7 +177,7 @@ final class ConnectionTest {
     }
 
     @Test
-    void withoutAnAnswerInTimeTheConnectionEnds() {
+    void aResponseTimeoutClosesTheConnection() {
         CompletableFuture<MetadataResponseData> first = ask();
         channel.advanceTimeBy(29, TimeUnit.SECONDS);
         channel.runScheduledPendingTasks();
@@ -192,7 +192,7 @@ final class ConnectionTest {
     }
 
     @Test
-    void anAnswerThatKeepsComingIsWaitedFor() {
+    void aResponseThatIsStillArrivingDoesNotTimeOut() {
         CompletableFuture<MetadataResponseData> asked = ask();
         ByteBuf frame = Answers.frame(0, new MetadataResponseData().setClusterId("slow"), VERSION);
         while (frame.isReadable()) {
@@ -204,7 +204,7 @@ final class ConnectionTest {
     }
 
     @Test
-    void anAnswerThatStopsComingIsNot() {
+    void aStalledResponseTimesOut() {
         CompletableFuture<MetadataResponseData> asked = ask();
         ByteBuf frame = Answers.frame(0, new MetadataResponseData(), VERSION);
         channel.writeInbound(Unpooled.copiedBuffer(frame.readSlice(10)));
@@ -217,7 +217,7 @@ final class ConnectionTest {
     }
 
     @Test
-    void anAnswerInTimeStopsTheClock() {
+    void aTimelyResponseCancelsTheTimeout() {
         CompletableFuture<MetadataResponseData> asked = ask();
         answer(0, "one", 0);
         channel.advanceTimeBy(60, TimeUnit.SECONDS);
@@ -243,9 +243,9 @@ final class ConnectionTest {
         assertThat(second).isCompleted();
     }
 
-    /** Otherwise nothing would ever say why a mirror stands still. */
+    /** Otherwise nothing would ever report why a mirror is stalled. */
     @Test
-    void aSourceThatWantsWeeksOfSilenceIsAskedAgainAfterMinutes() {
+    void aThrottleTimeOfWeeksIsCappedAtMinutes() {
         askSomething();
         assertThat(sent()).isZero();
         answer(0, "one", Integer.MAX_VALUE);
@@ -256,7 +256,7 @@ final class ConnectionTest {
     }
 
     @Test
-    void whatIsHeldBackFailsWithTheConnection() {
+    void heldRequestsFailWithTheConnection() {
         CompletableFuture<MetadataResponseData> first = ask();
         answer(0, "one", 400);
         assertThat(first).isCompleted();
@@ -273,7 +273,7 @@ final class ConnectionTest {
     }
 
     @Test
-    void beforeASessionEndsTheLoginRunsAgainBetweenTwoCalls() {
+    void reauthenticationRunsBetweenTwoCallsBeforeTheSessionExpires() {
         List<CompletableFuture<Session>> logins = new ArrayList<>();
         connection.session(new Session(10_000), () -> {
             logins.add(new CompletableFuture<>());
@@ -305,7 +305,7 @@ final class ConnectionTest {
     }
 
     @Test
-    void aLoginWaitsForTheEndOfAThrottleTime() {
+    void reauthenticationWaitsForTheEndOfAThrottleTime() {
         List<CompletableFuture<Session>> logins = new ArrayList<>();
         connection.session(new Session(2_000), () -> {
             logins.add(new CompletableFuture<>());
@@ -325,7 +325,7 @@ final class ConnectionTest {
     }
 
     @Test
-    void aRefusedLoginEndsTheConnectionAndSaysWhy() {
+    void aFailedReauthenticationClosesTheConnectionWithTheReason() {
         connection.session(
                 new Session(2_000),
                 () -> CompletableFuture.failedFuture(
@@ -340,7 +340,7 @@ final class ConnectionTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1100", "1000, 1100", "9223372036854775807, 82080000"})
-    void aHostileLifetimeIsTakenForOneSecondToOneDay(long lifetimeMs, long renewedAfterMs) {
+    void aHostileSessionLifetimeIsClampedBetweenOneSecondAndOneDay(long lifetimeMs, long renewedAfterMs) {
         AtomicInteger logins = new AtomicInteger();
         connection.session(new Session(lifetimeMs), () -> {
             logins.incrementAndGet();
@@ -368,7 +368,7 @@ final class ConnectionTest {
     }
 
     @Test
-    void anAnswerLargerThanItsKindCanBeIsRefusedBeforeItIsAllocated() {
+    void aResponseOverTheLimitOfItsTypeIsRejectedBeforeAllocation() {
         CompletableFuture<MetadataResponseData> asked = ask();
         channel.writeInbound(Unpooled.buffer().writeInt(Call.MOST_ANSWER_BYTES + 1));
         assertThat(error(asked))
@@ -378,7 +378,7 @@ final class ConnectionTest {
     }
 
     @Test
-    void aRequestThatThePeerIsTooOldForFailsAloneAndForGood() {
+    void aRequestThatThePeerIsTooOldForFailsFatallyWithoutAffectingOthers() {
         CompletableFuture<MetadataResponseData> byId = connection.send(new MessageCall<>(
                 ApiMessageType.METADATA,
                 12,

@@ -57,7 +57,7 @@ final class FrameReaderTest {
     }
 
     @Test
-    void bytesThatComeOneByOneMakeFrames() {
+    void framesAreAssembledFromSingleBytes() {
         for (byte b : stream(4, 17, 300)) {
             channel.writeInbound(Unpooled.wrappedBuffer(new byte[] {b}));
         }
@@ -66,7 +66,7 @@ final class FrameReaderTest {
     }
 
     @Test
-    void severalFramesInOneBufferAreTakenApart() {
+    void severalFramesInOneBufferAreSplit() {
         channel.writeInbound(Unpooled.wrappedBuffer(stream(9, 4, MAX, 5)));
         expectFrames(9, 4, MAX, 5);
     }
@@ -117,7 +117,7 @@ final class FrameReaderTest {
 
     @ParameterizedTest
     @ValueSource(ints = {-1, Integer.MIN_VALUE, 0, 3, MAX + 1, Integer.MAX_VALUE, 0x48545450})
-    void hostileLengthsAreRefusedBeforeAnythingIsAllocated(int length) {
+    void hostileLengthsAreRejectedBeforeAnythingIsAllocated(int length) {
         ByteBuf in = Unpooled.buffer().writeInt(length).writeBytes(new byte[64]);
         assertThatThrownBy(() -> channel.writeInbound(in))
                 .isInstanceOf(WireException.class)
@@ -130,7 +130,7 @@ final class FrameReaderTest {
     }
 
     @Test
-    void aTlsAlertIsNamedAsWhatItIs() {
+    void aTlsAlertIsReportedAsSuch() {
         ByteBuf alert = Unpooled.wrappedBuffer(new byte[] {0x15, 3, 3, 0, 2, 2, 80});
         assertThatThrownBy(() -> channel.writeInbound(alert))
                 .hasMessageContaining("broker 1 uses TLS: set security.protocol=SSL or SASL_SSL")
@@ -139,7 +139,7 @@ final class FrameReaderTest {
     }
 
     @Test
-    void aFrameCutOffByTheEndOfTheConnectionIsReleased() {
+    void aPartialFrameIsReleasedWhenTheConnectionCloses() {
         channel.writeInbound(Unpooled.copiedBuffer(stream(500), 0, 100));
         channel.close().syncUninterruptibly();
         assertThat(channel.inboundMessages().peek()).isNull();

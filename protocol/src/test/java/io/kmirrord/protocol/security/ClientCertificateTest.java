@@ -21,7 +21,7 @@ final class ClientCertificateTest {
     static Path dir;
 
     private static IssuedCertificate valid;
-    /** Since yesterday; its authority is valid for years. */
+    /** Expired since yesterday; its authority is valid for years. */
     private static IssuedCertificate expired;
 
     @BeforeAll
@@ -46,13 +46,13 @@ final class ClientCertificateTest {
     }
 
     @Test
-    void theFirstOfTheChainToExpireCounts() {
+    void theEarliestExpiryInTheChainIsUsed() {
         requireEnd(pem(expired), expired.pem(), Duration.ofDays(-1));
         requireEnd(pem(valid), valid.pem(), Duration.ofDays(3650));
     }
 
     @Test
-    void aStoreIsReadWithItsPasswordWhichMayLieInAnotherFile() throws Exception {
+    void aStoreIsReadWithItsPasswordWhichMayBeInAnotherFile() throws Exception {
         Path passwords = Files.writeString(dir.resolve("passwords"), "store=" + CertificateAuthority.PASSWORD);
         Map<String, Object> client = new HashMap<>(Map.of(
                 "security.protocol", "SASL_SSL",
@@ -71,7 +71,7 @@ final class ClientCertificateTest {
     }
 
     @Test
-    void mostClientsHaveNone() {
+    void mostClientsHaveNoCertificate() {
         Map<String, Object> plain = pem(valid);
         plain.put("security.protocol", "SASL_PLAINTEXT");
         assertThat(ClientCertificate.of(plain)).isEmpty();

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Settings, and logins at brokers that do not keep to the rules. */
+/** Tests settings, and authentication against misbehaving brokers. */
 final class KafkaSecurityTest {
 
     private static final Endpoint ADDRESS = new Endpoint("broker", 9092);
@@ -75,7 +75,7 @@ final class KafkaSecurityTest {
     }
 
     @Test
-    void itsTextHoldsNoSecret() {
+    void toStringContainsNoSecret() {
         try (KafkaSecurity security = scram()) {
             assertThat(security).hasToString("SASL_PLAINTEXT SCRAM-SHA-256");
         }
@@ -86,7 +86,7 @@ final class KafkaSecurityTest {
                 "security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "SCRAM-SHA-256", "sasl.jaas.config", LOGIN));
     }
 
-    /** A broker that accepts every mechanism, and answers tokens as a function says. */
+    /** A broker that accepts every mechanism, and responds to tokens with the given function. */
     private static Exchange broker(Function<String, SaslAuthenticateResponseData> answer) {
         return request -> request instanceof SaslHandshakeRequestData
                 ? CompletableFuture.completedFuture(new SaslHandshakeResponseData())
@@ -125,7 +125,7 @@ final class KafkaSecurityTest {
     }
 
     @Test
-    void aBrokerThatDoesNotKnowThePasswordCannotLetUsIn() throws Exception {
+    void aBrokerThatDoesNotKnowThePasswordCannotCompleteAuthentication() throws Exception {
         assertThat(refused(broker(first -> token(""))).category()).isEqualTo(ErrorCategory.UNAUTHENTICATED);
         WireException forged = refused(broker(sent -> sent.startsWith("n,")
                 ? token("r=" + sent.substring(sent.indexOf("r=") + 2) + "x,s=c2FsdA==,i=4096")
@@ -134,7 +134,7 @@ final class KafkaSecurityTest {
     }
 
     @Test
-    void aLongChallengeEndsTheLoginAlone() throws Exception {
+    void anOversizedChallengeFailsOnlyTheAuthentication() throws Exception {
         assertThat(refused(broker(first -> token("r=" + "x".repeat(1 << 20)))).category())
                 .isEqualTo(ErrorCategory.UNAUTHENTICATED);
     }
@@ -154,7 +154,7 @@ final class KafkaSecurityTest {
     }
 
     @Test
-    void anErrorThatPassesIsNoRefusal() throws Exception {
+    void aTransientErrorIsNotAnAuthenticationFailure() throws Exception {
         WireException error = refused(
                 broker(first -> new SaslAuthenticateResponseData().setErrorCode(Errors.REQUEST_TIMED_OUT.code())));
         assertThat(error.category()).isEqualTo(ErrorCategory.RETRY);
@@ -182,7 +182,7 @@ final class KafkaSecurityTest {
 
     /** kafka-clients load classes by their names: one that is missing is an Error. */
     @Test
-    void aStepThatLacksAClassSaysSo() {
+    void aMissingClassInAStepIsReported() {
         try (BlockingSteps steps = new BlockingSteps(Duration.ofMinutes(10))) {
             assertThat(steps.run("the login", () -> {
                         throw new NoClassDefFoundError("org/example/Missing");
