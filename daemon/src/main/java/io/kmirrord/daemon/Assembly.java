@@ -37,7 +37,7 @@ record Assembly(List<AutoCloseable> parts) implements AutoCloseable {
     private static final Duration BRIDGE_MAX_BACKOFF = Duration.ofSeconds(2);
     private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(5);
     private static final int BRIDGE_MAX_FRAME_BYTES = 32 << 20;
-    /** Not bounded here: what is under way is bounded by the fetch memory, and by the bridge, which stops reading. */
+    /** Not bounded here: data in flight is bounded by the fetch memory, and by the bridge, which stops reading. */
     private static final long BRIDGE_IN_FLIGHT_BYTES = Long.MAX_VALUE / 2;
 
     Assembly {
@@ -129,8 +129,7 @@ record Assembly(List<AutoCloseable> parts) implements AutoCloseable {
         try {
             return ClientCertificate.of(destination);
         } catch (RuntimeException e) {
-            // The daemon starts all the same: the client of the state topic reports what is wrong for as long as it
-            // lasts.
+            // The daemon starts anyway: the client of the state topic reports the problem for as long as it lasts.
             LOG.warn("cannot monitor the expiry of the client certificate for the destination", e);
             return Optional.empty();
         }
@@ -142,7 +141,7 @@ record Assembly(List<AutoCloseable> parts) implements AutoCloseable {
             try {
                 part.close();
             } catch (Exception e) {
-                // The process ends: what is left is closed by the system.
+                // The process is ending, so the operating system closes the remaining resources.
                 LOG.warn("failed to close {}", part, e);
             }
         }

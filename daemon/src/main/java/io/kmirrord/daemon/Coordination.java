@@ -236,7 +236,7 @@ final class Coordination implements AutoCloseable {
                 admin.fenceProducers(List.of(idOfGroups(stateTopic, mirror))).all());
     }
 
-    /** Transactional id of a mirror's group offsets: below the prefix that the daemons' principal may write anyhow. */
+    /** Transactional id of a mirror's group offsets: under the prefix that the daemons' principal may already write to. */
     private static String idOfGroups(String stateTopic, String mirror) {
         return "kmirrord-" + stateTopic + "-groups-" + mirror;
     }
@@ -303,7 +303,7 @@ final class Coordination implements AutoCloseable {
         }
     }
 
-    /** Figures of the mirrors that this daemon coordinates; those of a state topic that is lost stay out. Thread-safe. */
+    /** Returns the metrics of the mirrors that this daemon coordinates; none are included if the state topic is lost. Thread-safe. */
     CompletableFuture<List<DaemonSnapshot.Ownership>> ownership() {
         CoordinatorStatus status = mirrors.status();
         Map<String, Coordinated> coordinated = mirrors.coordinated();
@@ -338,7 +338,7 @@ final class Coordination implements AutoCloseable {
         long ageMs = groups.lastMs() < 0 ? coordinated.leaseAgeMs() : Math.max(0, nowMs - groups.lastMs());
         List<Finding> findings = new ArrayList<>(DaemonFindings.ofCoordinator(coordinated, reports, nowMs));
         findings.addAll(status.inSync().getOrDefault(mirror, List.of()));
-        // A topic that is not created yet counts as one that nobody acts for.
+        // A topic that is not created yet counts as one that no daemon acts for.
         return new DaemonSnapshot.Ownership(
                 mirror,
                 Math.max(expected, unowned),

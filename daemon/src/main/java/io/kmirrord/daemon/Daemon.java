@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The life of a daemon: waits for the bridge of its node and for the state topic, in any order and for ever, then runs the
- * engine and the coordinator. Thread-safe.
+ * The lifecycle of a daemon: waits for the bridge of its node and for the state topic, in any order and indefinitely, then runs the engine
+ * and the coordinator. Thread-safe.
  */
 final class Daemon implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Daemon.class);
@@ -54,7 +54,7 @@ final class Daemon implements AutoCloseable {
     private boolean closed;
     private @Nullable RunningDaemon running;
 
-    /** Starts; returns at once, whether source, broker and bridge are reachable or not. */
+    /** Starts; returns immediately, whether source, broker and bridge are reachable or not. */
     Daemon(
             DaemonConfig config,
             NettyResources network,
@@ -78,7 +78,7 @@ final class Daemon implements AutoCloseable {
         node.post(this::greet);
     }
 
-    /** To find out whether its queues move. */
+    /** Returns probes that show whether the daemon's queues make progress. */
     List<QueueProbe> probes() {
         List<QueueProbe> probes = new ArrayList<>();
         probes.add(new QueueProbe("kmirrord-node", node::post));
@@ -202,7 +202,7 @@ final class Daemon implements AutoCloseable {
         bridge.watch(watch);
     }
 
-    /** Ends copies and decisions; appends under way are left to the bridge. 2 s for each queue at most. Idempotent. */
+    /** Stops replication and state decisions; appends in flight are left to the bridge. Waits at most 2 s for each queue. Idempotent. */
     @Override
     public void close() {
         node.post(() -> {

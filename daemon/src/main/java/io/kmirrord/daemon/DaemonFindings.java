@@ -31,8 +31,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Collects a daemon's evidence for the assessment. Each daemon judges the partitions that its broker leads, and the
- * coordinator also judges the mirror as a whole, so no finding is counted twice. Pure.
+ * Collects a daemon's evidence for the assessment. Each daemon assesses the partitions that its broker leads, and the coordinator also
+ * assesses the mirror as a whole, so no finding is counted twice. Pure.
  */
 final class DaemonFindings {
     private static final Evidence.Coverage COVERAGE = new Evidence.NotListed("the source was not queried");

@@ -57,7 +57,7 @@ final class DaemonStatus implements MetricsSource {
     private volatile Supplier<Response.BridgeState> bridgeState = () -> Response.BridgeState.UNKNOWN;
     private volatile List<String> directoryProblems = List.of();
 
-    /** @param certificate that the destination is shown */
+    /** @param certificate that is presented to the destination */
     DaemonStatus(long fetchLimit, FetchPace pace, NettyResources network, Optional<ClientCertificate> certificate) {
         this.pace = pace;
         this.fetchLimit = fetchLimit;
@@ -194,7 +194,7 @@ final class DaemonStatus implements MetricsSource {
         }
     }
 
-    /** Partitions with what is recorded of them; of a state topic that is lost nothing is known. */
+    /** Returns the partitions with their recorded states; no state is known if the state topic is lost. */
     private CompletableFuture<Led> led(List<ActorStatus> statuses) {
         StateTopic present = topic;
         long nowMs = System.currentTimeMillis();
@@ -228,7 +228,7 @@ final class DaemonStatus implements MetricsSource {
     private DaemonSnapshot.BridgeHealth bridge() {
         NodeWatch present = watch;
         Response.Hello answer = hello;
-        // The node is watched once the state topic is open, which before the first mirror does not exist.
+        // The node is watched once the state topic is open, and that topic does not exist before the first mirror.
         boolean connected = present == null ? answer != null : present.isConnected();
         boolean linked = answer != null && answer.adapter() != null && answer.fenceInstalled();
         String problem = answer == null

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /**
- * {@code io.kmirrord.daemon.Main FILE}: runs until SIGTERM, and ends within 10 s of it. Exit code 2, with every problem
- * on stderr, when the file cannot be used; 1 when it must not go on, as when a second daemon runs for the same node.
+ * {@code io.kmirrord.daemon.Main FILE}: runs until SIGTERM, and ends within 10 s of it. Exit code 2, with every problem on stderr, when the
+ * file cannot be used; 1 when it must not continue, as when a second daemon runs for the same node.
  */
 public final class Main {
     static final int USAGE = 2;
@@ -151,7 +151,7 @@ public final class Main {
         problems.forEach(problem -> out.println("kmirrord: " + problem));
     }
 
-    /** Whatever hangs in there must not keep the process: the JVM ends when this returns. */
+    /** A hanging shutdown must not keep the process alive: the JVM exits when this returns. */
     private static void stop(Logger log, Assembly assembly) {
         log.info("stopping");
         Thread closer = Threads.start("kmirrord-close", assembly::close);

@@ -32,7 +32,7 @@ record ProfileReports(EventQueue node, StateTopic topic, StateWriter writer, Sou
     private static final Logger LOG = LoggerFactory.getLogger(ProfileReports.class);
     private static final Duration EVERY = Duration.ofSeconds(5);
 
-    /** Begins; ends with the queue. */
+    /** Starts reporting, until the queue ends. */
     void start() {
         node.repeat(this::compare, EVERY);
     }
@@ -44,7 +44,7 @@ record ProfileReports(EventQueue node, StateTopic topic, StateWriter writer, Sou
      */
     private record Recorded(String profile, Map<RecordKey.SyncReport, RecordValue.SyncReport> reports) {}
 
-    /** Of this host alone: each has files of its own. */
+    /** Specific to this host, because each host has its own files. */
     private String subject() {
         return "source-" + nodeId;
     }

@@ -17,7 +17,7 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects to sources as the profiles of this host say. Thread-safe.
+ * Connects to sources according to this host's profiles. Thread-safe.
  *
  * @param stateTopic has the same name on the source, whatever the mirror's prefixes
  */

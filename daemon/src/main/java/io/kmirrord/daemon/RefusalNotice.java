@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports why this daemon refuses the state topic. It writes the reason to that topic, because {@code mirrorctl} reads
- * it there. It is a heartbeat with a problem, at the pace of heartbeats. Confined to the queue.
+ * Reports why this daemon rejects the state topic. It writes the reason to that topic, because {@code mirrorctl} reads it there. It is a
+ * heartbeat with a problem, written at the heartbeat interval. Confined to the queue.
  */
 final class RefusalNotice {
     private static final Logger LOG = LoggerFactory.getLogger(RefusalNotice.class);
@@ -28,7 +28,7 @@ final class RefusalNotice {
     private long writtenNs;
     private boolean writing;
 
-    /** @param config that of the daemon, which refuses the topic for what it remembers */
+    /** @param config the daemon's config, under which the topic is rejected because a different one is remembered */
     RefusalNotice(EventQueue queue, StateTopicConfig config, int nodeId) {
         this.queue = queue;
         this.config = config.withoutMemory();
@@ -36,7 +36,7 @@ final class RefusalNotice {
         this.writtenNs = System.nanoTime() - HeartbeatWriter.INTERVAL.toNanos();
     }
 
-    /** Writes it, unless it was written just now. */
+    /** Writes the notice, unless it has just been written. */
     void write(String why) {
         if (writing || System.nanoTime() - writtenNs < HeartbeatWriter.INTERVAL.toNanos()) {
             return;
@@ -57,7 +57,7 @@ final class RefusalNotice {
 
     private CompletableFuture<Void> write(StateTopic topic, StateRecord record) {
         StateWriter writer = StateClients.plainWriter(config, topic);
-        // Closed on another thread: that of the writer would wait for itself.
+        // Closed on another thread: the writer's thread would wait for itself.
         return writer.write(List.of(record)).whenCompleteAsync((done, problem) -> {
             writer.close();
             topic.close();

@@ -42,7 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 
-/** Engine and coordinator of a daemon whose bridge and state topic are there. Confined to the node queue. */
+/** Engine and coordinator of a daemon whose bridge and state topic are available. Confined to the node queue. */
 final class RunningDaemon implements AutoCloseable {
     private static final int DOUBTFUL_ATTEMPTS = 6;
     private static final Duration FENCED_POLL = Duration.ofSeconds(1);

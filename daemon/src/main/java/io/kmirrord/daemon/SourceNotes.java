@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells operators, in the log and on the health pages, which mirrors have a source that this host rejects or only tolerates.
- * They are notes and do not fail readiness: otherwise one record in the state topic could take every daemon out of service.
+ * Reports to operators, in the log and on the health pages, which mirrors have a source that this host rejects or only tolerates. They are
+ * notes and do not fail readiness: otherwise one record in the state topic could take every daemon out of service.
  */
 final class SourceNotes {
     private static final Logger LOG = LoggerFactory.getLogger(SourceNotes.class);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 final class DaemonStatusTest {
     @Test
-    void recordsOfTheStateTopicThatCannotBeReadAreTold() {
+    void unreadableStateTopicRecordsAreReported() {
         try (NettyResources network = NettyResources.start(1, 1 << 20)) {
             DaemonStatus status = new DaemonStatus(
                     1 << 20, new FetchPace(System::nanoTime, (task, delay) -> {}), network, Optional.empty());
@@ -36,9 +36,9 @@ final class DaemonStatusTest {
         }
     }
 
-    /** Else every new cluster, whose state topic the first mirror makes, would seem to run without the bridge. */
+    /** Otherwise every new cluster, whose state topic the first mirror creates, would seem to run without the bridge. */
     @Test
-    void theBridgeCountsAsConnectedFromItsAnswerOn() {
+    void theBridgeCountsAsConnectedFromItsFirstResponse() {
         try (NettyResources network = NettyResources.start(1, 1 << 20);
                 EventQueue queue = new EventQueue("test")) {
             DaemonStatus status = new DaemonStatus(

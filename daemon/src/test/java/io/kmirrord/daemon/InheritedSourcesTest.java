@@ -50,7 +50,7 @@ final class InheritedSourcesTest {
                 new RecordValue.Mirror(config, List.of(), List.of(), null, 1, false, 1)));
     }
 
-    /** Leaves what every release leaves in data.dir when it opens the state topic. */
+    /** Creates the file that every release leaves in data.dir when it opens the state topic. */
     private void openStateTopic() throws IOException {
         Path folder = Files.createDirectories(host.resolve("data/state-topics/cluster"));
         Files.writeString(folder.resolve("__mirror_state.id"), "AAAAAAAAAAAAAAAAAAAAAg\n");
@@ -125,7 +125,7 @@ final class InheritedSourcesTest {
     }
 
     @Test
-    void theSampleThatThePackageInstallsIsNoProfile() throws IOException {
+    void theSampleThatThePackageInstallsIsNotAProfile() throws IOException {
         openStateTopic();
         Files.createFile(Files.createDirectories(host.resolve("sources")).resolve("example.properties.sample"));
         assertThat(start()).hasSize(1);

@@ -54,7 +54,7 @@ final class MainIT {
                         "bridge.sockt is not a setting; nearest: bridge.socket");
     }
 
-    /** It is started before its broker, and its destination accepts connections but never answers. */
+    /** It is started before its broker, and its destination accepts connections but never responds. */
     @Test
     void sigtermEndsItInTimeWithASilentDestinationAndWithoutABridge() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());

@@ -29,7 +29,7 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Fetches from each broker that leads a topic, as copies do. Confined to one thread; blocks. */
+/** Fetches from each broker that leads a topic, as replication does. Confined to one thread; blocks. */
 record BrokerCheck(WireClient client, Findings findings) {
     private static final FetchOptions NOTHING = new FetchOptions(0, 0, 1 << 20);
     private static final long ANSWER_MS = Duration.ofSeconds(15).toMillis();
@@ -132,7 +132,7 @@ record BrokerCheck(WireClient client, Findings findings) {
                 FetchResult result = await(session.fetchUnthrottled(positions, List.of()))) {
             for (FetchedPartition fetched : result.partitions()) {
                 Errors error = fetched.error();
-                // An offset that retention has passed is no concern of a right.
+                // An offset that retention has deleted is not a permission problem.
                 if (error != Errors.NONE && error != Errors.OFFSET_OUT_OF_RANGE) {
                     readable.remove(fetched.position());
                     String topic = fetched.position().partition().topic();

@@ -17,15 +17,15 @@ import java.util.TreeMap;
 final class Findings {
     private static final int MOST_NAMES = 5;
 
-    /** By what was tried. */
+    /** Keyed by the attempted operation. */
     private final Map<String, SourceProblem> problems = new TreeMap<>();
-    /** Topics by right, problem and remedy. */
+    /** Topics by permission, problem and remedy. */
     private final Map<List<String>, Set<String>> topics = new LinkedHashMap<>();
 
     private String orderAdvice = "";
     private String summary = "";
 
-    /** Says what there is, where nothing is wrong. */
+    /** Sets the summary that is shown if there is no problem. */
     void summary(String text) {
         summary = text;
     }
@@ -42,7 +42,7 @@ final class Findings {
         problems.put(what, new SourceProblem(problem, remedy));
     }
 
-    /** Adds a problem of a topic; those of many topics are one. */
+    /** Adds a problem of a topic; the same problem of many topics is reported once. */
     void topic(String topic, String right, String problem, String remedy) {
         topics.computeIfAbsent(List.of(right, problem, remedy), key -> new LinkedHashSet<>())
                 .add(topic);

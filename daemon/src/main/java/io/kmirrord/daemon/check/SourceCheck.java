@@ -42,12 +42,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries from this host each request that a mirror will make to its source: every right of the guide's table, and each broker that
+ * Tries from this host each request that a mirror will make to its source: every permission in the guide's table, and each broker that
  * leads one of its topics. Changes nothing. Confined to one thread; blocks.
  */
 final class SourceCheck {
     private static final long ANSWER_MS = Duration.ofSeconds(15).toMillis();
-    /** Of many topics the first ones are tried: a right is seldom missing on one alone. */
+    /** If there are many topics, only the first ones are tried: a permission is seldom missing on just one. */
     private static final int MOST_TOPICS = 500;
     /** Old brokers take two round trips for each group. */
     private static final int MOST_GROUPS = 50;
@@ -63,8 +63,8 @@ final class SourceCheck {
     private final Findings findings = new Findings();
 
     /**
-     * @param stateTopic name of the state topic, the same at the source
-     * @param includes topics that the mirror means; empty: none are tried
+     * @param stateTopic name of the state topic, the same on the source
+     * @param includes topics that the mirror selects; empty: none are tried
      */
     SourceCheck(
             SourceClients sources,
@@ -80,7 +80,7 @@ final class SourceCheck {
     }
 
     /**
-     * Tries all; what one request fails with does not keep the others from being tried.
+     * Tries all requests; the failure of one does not prevent the others.
      *
      * @param clusterId of the source that the mirror was started with, null before its first start
      * @param passed runs if nothing failed, while the connection is open
@@ -132,7 +132,7 @@ final class SourceCheck {
         findings.add(what, failure.detail(), failure.code().remedy());
     }
 
-    /** Those that are tried: of the mirror, and the source's state topic. */
+    /** Returns the topics to try: the mirror's, and the source's state topic. */
     private List<ClusterMetadata.Topic> topics(String mirror, SourceConnection connection, ClusterMetadata answer) {
         List<ClusterMetadata.Topic> tried = new ArrayList<>();
         Map<String, String> refused = new TreeMap<>();
@@ -210,7 +210,7 @@ final class SourceCheck {
         for (String name : List.of(TRANSACTIONS, GROUP_OFFSETS)) {
             ClusterMetadata.Topic topic = all.topic(name);
             if (topic == null) {
-                // Only a request by name tells a missing topic from one that the principal may not describe.
+                // Only a request by name distinguishes a missing topic from one that the principal may not describe.
                 topic = await(connection.client().metadata(TopicSelection.names(name)))
                         .topic(name);
             }

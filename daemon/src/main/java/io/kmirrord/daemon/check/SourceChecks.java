@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers requests to check a source from this host, one after the other, on a thread of its own.
+ * Serves requests to check a source from this host, one after the other, on a thread of its own.
  *
  * @param nowMs wall clock
  */

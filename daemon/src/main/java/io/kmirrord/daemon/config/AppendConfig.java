@@ -7,10 +7,9 @@ import java.nio.file.Path;
 /**
  * Settings for appends to the local broker. Immutable.
  *
- * @param inFlight appends of one partition under way at once
+ * @param inFlight concurrent appends in flight for one partition
  * @param unreplicatedMaxBytes how far a partition may run ahead of its high watermark
- * @param unpackedMaxBytes memory that a broker may need to read the records of one batch of a compacted topic; 0: not
- *     checked
+ * @param unpackedMaxBytes memory that a broker may need to read the records of one batch of a compacted topic; 0: not checked
  */
 public record AppendConfig(Path bridgeSocket, int inFlight, long unreplicatedMaxBytes, long unpackedMaxBytes) {
 

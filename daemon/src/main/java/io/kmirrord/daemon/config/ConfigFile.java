@@ -26,7 +26,7 @@ public final class ConfigFile {
      * @throws SettingsException with every problem
      */
     public synchronized DaemonConfig read() throws SettingsException {
-        // First: what is written meanwhile is noticed.
+        // Taken first, so that a change during the read is detected.
         stamp = stamp();
         return DaemonConfig.read(file, environment);
     }

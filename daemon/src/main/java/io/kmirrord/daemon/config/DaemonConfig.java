@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Everything that the properties file of a daemon says. Immutable. */
+/** All settings in a daemon's properties file. Immutable. */
 public record DaemonConfig(
         DestinationConfig destination,
         SourcesConfig sources,
@@ -69,7 +69,7 @@ public record DaemonConfig(
         Map<String, String> values = new LinkedHashMap<>();
         String stateDirectory = environment.getOrDefault("STATE_DIRECTORY", "");
         if (!stateDirectory.isEmpty()) {
-            // Of several, separated by colons, the first one.
+            // Uses the first of several colon-separated directories.
             values.put(DaemonSetting.DATA_DIR.key(), stateDirectory.split(":", 2)[0]);
         }
         values.putAll(properties);

@@ -12,8 +12,8 @@ import java.util.Map;
  * The cluster that this daemon's node belongs to. Immutable.
  *
  * @param client properties of Kafka's clients; never printed
- * @param dataDir files that must last
- * @param salvageDir where what a cut removes is saved, never below a log dir of the broker
+ * @param dataDir directory for durable files
+ * @param salvageDir directory for the records that a truncation removes, never below a log dir of the broker
  */
 public record DestinationConfig(
         Map<String, Object> client, String stateTopic, String progressTopic, Path dataDir, Path salvageDir) {

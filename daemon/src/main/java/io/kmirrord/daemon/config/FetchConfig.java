@@ -10,8 +10,8 @@ import io.kmirrord.statemachine.settings.SettingsReader;
  * @param maxBytes of one response, at most a quarter of the memory
  * @param partitionMaxBytes of one partition in one response
  * @param maxWaitMs how long the source may hold a request without data
- * @param bytesPerSecond of all mirrors at most, 0: no limit; as the file said at the start
- * @param yields copies that are far behind slow down for clients of the local broker; as the file said at the start
+ * @param bytesPerSecond of all mirrors at most, 0: no limit; the value at startup
+ * @param yields whether partitions that are catching up slow down for clients of the local broker; the value at startup
  */
 public record FetchConfig(
         long memoryBytes, int maxBytes, int partitionMaxBytes, int maxWaitMs, long bytesPerSecond, boolean yields) {

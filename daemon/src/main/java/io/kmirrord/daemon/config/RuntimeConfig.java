@@ -9,10 +9,10 @@ import java.time.Duration;
 /**
  * Settings of the daemon process. Immutable.
  *
- * @param shards threads that decide for partitions
+ * @param shards threads that run the partitions' state machines
  * @param networkThreads event loops towards the source
  * @param summaryInterval between summary lines in the log
- * @param discoveryInterval between two checks for new topics at the source
+ * @param discoveryInterval between two checks for new topics on the source
  * @param heartbeatInterval between two heartbeats
  * @param httpListen where metrics and health are served
  * @param partitionSeriesMax partitions with metric series of their own

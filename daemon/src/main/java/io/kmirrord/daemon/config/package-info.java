@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Reads the properties file into immutable records, and reports all its problems at once.
+ * Reads the properties file into immutable records, and reports all its problems together.
  *
  * <p>Threads: none of its own. ConfigFile blocks the caller while it reads; the rest is pure.
  */

@@ -77,7 +77,7 @@ public final class ConsistentMirror implements AutoCloseable {
         return Optional.ofNullable(running);
     }
 
-    /** Closes this, and deletes the journal because the mirror is gone. Does not block. */
+    /** Closes this, and deletes the journal because the mirror has been deleted. Does not block. */
     public synchronized void discard() {
         close();
         if (running != null) {

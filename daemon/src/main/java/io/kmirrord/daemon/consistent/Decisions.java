@@ -40,14 +40,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Node;
 
-/** Makes, stores and finds the decisions of a mirror. Blocks, and fails with {@link NoAnswerException} if the destination does. */
+/** Makes, stores and finds the decisions of a mirror. Blocks, and fails with {@link NoAnswerException} if the destination fails. */
 record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLimits limits) {
     private static final int MOST_GROUPS_NAMED = 20;
 
-    /** By how much the clocks of two coordinators may differ. */
+    /** The maximum clock skew between two coordinators. */
     private static final long CLOCKS_MS = 300_000;
 
-    /** For longer, the log start offsets of a mirror whose source is alive could pass the plan. */
+    /** If a decision were valid for longer, the log start offsets of a mirror whose source is alive could pass the plan. */
     private static final Duration VALID = Duration.ofSeconds(15);
 
     /** @param decision empty if a set is blocked */
@@ -87,7 +87,7 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
         }
     }
 
-    /** Returns a line for the topics that an order places before those of a failover, but that are no part of it. */
+    /** Returns a line for the topics that an order places before those of a failover, but that are not part of it. */
     private static Optional<String> unordered(Scope scope, Decision decision) throws NoRecoveryPoint {
         Set<String> omitted = order(scope)
                 .omittedBefore(decision.topics().keySet(), scope.topics().keySet());
@@ -98,7 +98,7 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
     }
 
     /**
-     * Decides, and changes nothing.
+     * Computes a decision without changing anything.
      *
      * @param explain adds to the reason of a set
      */
@@ -153,7 +153,10 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the newest recording, unless the journal has a refusal, whose record a continuation would meet again. */
+    /**
+     * Returns the newest recording, unless the journal has a {@code Refusal}, because a continuation would encounter the unreadable record
+     * again.
+     */
     Optional<Outline> lastRecording() {
         try (DestinationClient destination = open()) {
             return journal.read(destination.client()).outlines().stream()

@@ -26,7 +26,7 @@ import org.apache.kafka.common.config.TopicConfig;
 
 /** The destination's storage, as the {@link Window} changes it. Blocks, and fails with {@link NoAnswerException}. */
 record Disk(Journal journal, CleanerLimits limits, Admin admin) implements Window.Store {
-    /** The free share of a log directory below which an old recovery point is given up. The bridge's default floor is half of it. */
+    /** The free share of a log directory below which an old recovery point is discarded. The bridge's default floor is half of it. */
     static final double LEAST_FREE = 0.1;
 
     @Override

@@ -43,7 +43,7 @@ record Failover(MirrorState state, GroupReset groups, Decision decision) {
     /** Nothing has changed, and the decision is too old to start. */
     record Expired() implements Progress {}
 
-    /** These topics have opened without the guarantee, because a plain stop took some of them. */
+    /** These topics have opened without the guarantee, because a plain stop stopped some of them. */
     record Abandoned(List<String> topics) implements Progress {}
 
     /** Returns whether a topic is stopped with a rewind and may not open yet. */
@@ -52,7 +52,7 @@ record Failover(MirrorState state, GroupReset groups, Decision decision) {
         return topic.state() == Desired.STOPPED && rewind != null && !rewind.open();
     }
 
-    /** Returns whether a topic is stopped as a decision says. */
+    /** Returns whether a topic is stopped according to a decision. */
     static boolean follows(DesiredTopic topic, Decision decision) {
         Decision.Topic decided = decision.topics().get(topic.topic());
         Rewind rewind = topic.desired().rewind();
@@ -72,7 +72,7 @@ record Failover(MirrorState state, GroupReset groups, Decision decision) {
         return advance(scope, ScopedFailover.SAME_GAP);
     }
 
-    /** The same for a request, which can set the offset gap. The desired states keep it for a successor. */
+    /** Takes the next step for a request, which can set the offset gap. The desired states keep it for a successor. */
     Progress advance(Scope scope, long requestedGap) {
         List<DesiredTopic> unstopped = new ArrayList<>();
         List<DesiredTopic> following = new ArrayList<>();
@@ -118,7 +118,7 @@ record Failover(MirrorState state, GroupReset groups, Decision decision) {
                 return new Waiting(missing.get());
             }
         }
-        // An abandoned failover opens without its rewinds, so that no later command takes it for a consistent one.
+        // An abandoned failover opens without its rewinds, so that no later command mistakes it for a consistent one.
         state.write(records(waiting, gap, rewind -> lost.isEmpty() ? rewind.opened() : null));
         // The next step reads it back: a concurrent revision can win over this one.
         return new Waiting("the partitions are opening");

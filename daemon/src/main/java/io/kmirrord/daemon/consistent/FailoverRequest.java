@@ -35,7 +35,7 @@ final class FailoverRequest {
     /** Time reserved for writing the outcome before the request expires. */
     private static final long MARGIN_MS = 1_000;
 
-    /** For how long a destination that cannot be read is retried before the request is rejected. */
+    /** How long an unreadable destination is retried before the request is rejected. */
     private static final long PATIENCE_MS = 20_000;
 
     private static final Duration RETRY = Duration.ofMillis(500);
@@ -100,7 +100,7 @@ final class FailoverRequest {
         return calls.nowMs() >= request.expiresMs() - MARGIN_MS;
     }
 
-    /** Returns what the failover waits for; empty once the request has its outcome. */
+    /** Returns the condition that the failover waits for; empty once the request has its outcome. */
     private Optional<String> step(Scope scope) throws NoRecoveryPoint {
         Failover present = failover != null ? failover : begin(scope).orElse(null);
         if (present == null) {
@@ -176,7 +176,7 @@ final class FailoverRequest {
         return Optional.of(supervisor.start(stored));
     }
 
-    /** Keeps the figure that the operator has confirmed while it is valid, and otherwise notes the new one. */
+    /** Keeps the loss figure that the operator has confirmed while it is valid, and otherwise records the new one. */
     private RecoverySets withFigure(RecoverySets sets, Survey survey) {
         long confirmed = request.confirmedOffsets();
         Map<TopicPartition, Offers.Range> plan = survey.truncations();
@@ -187,13 +187,13 @@ final class FailoverRequest {
         return sets;
     }
 
-    /** Has the search repeated while a leader election, or a topic that is starting, may change its result. */
+    /** Repeats the search while a leader election, or a topic that is starting, may change its result. */
     private void awaitDestination(Survey survey) {
         if (!request.preview() && !survey.preparing().isEmpty() && supervisor.isRecording()) {
             throw new NoAnswerException("these topics have not started to replicate yet: "
                     + NameList.of(survey.preparing()).stored());
         }
-        // In time to respond with the sets.
+        // Stops waiting in time to respond with the sets.
         if (calls.nowMs() + PATIENCE_MS / 4 < Math.min(patientUntilMs, request.expiresMs() - MARGIN_MS)) {
             survey.blocked().stream()
                     .filter(Verdict.Blocked::undecided)

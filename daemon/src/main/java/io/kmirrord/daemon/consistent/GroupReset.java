@@ -33,9 +33,9 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Gives the destination's groups the offsets of a decision, also backwards. Blocks, and fails with {@link NoAnswerException}.
+ * Resets the destination's groups to the offsets of a decision, including backwards. Blocks, and fails with {@link NoAnswerException}.
  *
- * @param commits makes what is closed after use
+ * @param commits creates a committer, which is closed after use
  * @param delete deletes offsets of a group
  */
 record GroupReset(
@@ -53,7 +53,7 @@ record GroupReset(
     /**
      * The changes that remain.
      *
-     * @param active groups of the decision that have members, which may have read what is undone
+     * @param active groups of the decision that have members, which may have read records that are undone
      * @param deletions offsets that only undone transactions committed
      */
     record Changes(
@@ -136,7 +136,7 @@ record GroupReset(
     /**
      * Sets the offsets. Idempotent.
      *
-     * @return what is still missing; empty once the offsets were read back as decided
+     * @return the remaining work; empty once the offsets were read back as decided
      */
     Optional<String> apply(Decision decision, Scope scope) {
         try (GroupCommits holder = commits.get()) {

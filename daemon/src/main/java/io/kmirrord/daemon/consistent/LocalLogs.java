@@ -48,7 +48,7 @@ final class LocalLogs implements Logs {
 
     final Map<String, Round.Topic> local = new HashMap<>();
 
-    /** By topic, what keeps any recording from giving it a point. */
+    /** By topic, the obstacle that prevents a recovery point in any recording. */
     final Map<String, Obstacle> obstacles = new HashMap<>();
 
     /** As in {@link Survey}, like {@link #ends} and {@link #limits}. */
@@ -160,7 +160,7 @@ final class LocalLogs implements Logs {
         }
     }
 
-    /** Takes note of the source's log start offsets, which explain those of the destination. */
+    /** Records the source's log start offsets, which explain those of the destination. */
     void takeStarts(Outline outline) {
         List<TopicPartition> partitions = History.partitions(outline.base().topics());
         for (int number = 0; number < partitions.size(); number++) {

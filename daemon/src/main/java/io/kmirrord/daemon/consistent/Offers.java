@@ -8,8 +8,8 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The figures for {@code --confirm-loss} that the coordinator has reported recently. While some partitions still replicate, a figure is
- * outdated before the operator can enter it. It stays valid for a while, because an immediate failover would not have kept the records
+ * The loss figures for {@code --confirm-loss} that the coordinator has reported recently. While some partitions still replicate, a figure
+ * is outdated before the operator can enter it. It stays valid for a while, because an immediate failover would not have kept the records
  * that arrive meanwhile either. Not thread-safe.
  */
 final class Offers {
@@ -22,7 +22,7 @@ final class Offers {
     record Range(long from, long to) {}
 
     private record Offer(long figure, Map<TopicPartition, Range> ranges, long atNanos) {
-        /** Returns what a later plan truncates of the records that existed at the time of this offer. */
+        /** Returns how many of the records that existed at the time of this offer a later plan truncates. */
         private long lossOf(Map<TopicPartition, Range> plan) {
             long loss = 0;
             for (Map.Entry<TopicPartition, Range> partition : plan.entrySet()) {
@@ -37,7 +37,7 @@ final class Offers {
 
     private final Deque<Offer> newestFirst = new ArrayDeque<>();
 
-    /** Notes a reported figure; a negative one needs no confirmation. */
+    /** Records a reported figure; a negative one needs no confirmation. */
     void add(long figure, Map<TopicPartition, Range> plan, long nowNanos) {
         newestFirst.removeIf(offer -> offer.figure() == figure || isExpired(offer, nowNanos));
         if (figure >= 0) {

@@ -136,7 +136,7 @@ final class Search {
                 .toList();
     }
 
-    /** Adds what remains possible for a set, and keeps the point of its recorded topics until the whole set has one. */
+    /** Adds the remaining options for a set, and keeps the point of its recorded topics until the whole set has one. */
     private Verdict explained(Verdict.Blocked blocked) {
         if (needed.keySet().containsAll(blocked.topics())) {
             return new Verdict.Blocked(
@@ -265,7 +265,7 @@ final class Search {
                                 false)));
     }
 
-    /** Returns whether a recording took a topic for deleted, and so left it out of its plans, although the newest one has it. */
+    /** Returns whether a recording treated a topic as deleted, and so left it out of its plans, although the newest one has it. */
     private boolean hasReturned(String name, Outline outline) {
         Span newest = outlines.get(0).last();
         return outline.last().absence(name) == Round.Absence.DELETED

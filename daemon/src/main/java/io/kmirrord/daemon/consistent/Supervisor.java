@@ -43,8 +43,8 @@ import org.slf4j.LoggerFactory;
  */
 final class Supervisor implements AutoCloseable {
     /**
-     * Subject of an empty report that exists for as long as a journal or cleaner limits may. By it, a coordinator knows that it
-     * must clean up after a mirror that no longer enables the mode.
+     * Subject of an empty report that exists for as long as a journal or cleaner limits may exist. It shows a coordinator that it must
+     * clean up after a mirror that no longer enables the mode.
      */
     static final String IN_USE = "journal";
 
@@ -74,7 +74,7 @@ final class Supervisor implements AutoCloseable {
     /** Wall clock time of the oldest among the sets' newest points; 0 if a set has none. */
     private volatile long pointMs;
 
-    /** When the next search is due, and when news may start it earlier. */
+    /** When the next search is due, and when a new event may start it earlier. */
     private long searchNanos;
 
     private long restedNanos;
@@ -105,7 +105,7 @@ final class Supervisor implements AutoCloseable {
         return calls.state().readOwn(view -> Scope.read(view, calls.mirror()));
     }
 
-    /** Does what is due; returns the time until the next call, or null if the mirror needs nothing until it changes. */
+    /** Runs the tasks that are due; returns the time until the next call, or null if the mirror needs nothing until it changes. */
     @Nullable
     Duration run() {
         Scope scope = scope().orElse(null);
@@ -114,7 +114,7 @@ final class Supervisor implements AutoCloseable {
             return null;
         }
         if (scope.topics().values().stream().anyMatch(Failover::isWaiting)) {
-            // Further rounds would in time push the decision out of the journal.
+            // Further rounds would eventually push the decision out of the journal.
             Optional.ofNullable(recorder).ifPresent(Recorder::close);
             Failover.Progress progress = advance(scope);
             stopRecorder();
@@ -256,7 +256,7 @@ final class Supervisor implements AutoCloseable {
         return running != null && running.problem().isEmpty() && calls.nowMs() - running.roundMs() < RECENT.toMillis();
     }
 
-    /** Returns the reason for a refusal, with the recorder's problem, which is often the cause. */
+    /** Returns the reason for a rejection, with the recorder's problem, which is often the cause. */
     String explain(String reason) {
         return reason
                 + Optional.ofNullable(recorder)
@@ -265,7 +265,7 @@ final class Supervisor implements AutoCloseable {
                         .orElse("");
     }
 
-    /** As {@link #explain}, for a set of topics, whose reason already quotes the journal's refusal. */
+    /** As {@link #explain}, for a set of topics, whose reason already quotes the journal's {@code Refusal}. */
     String explainSet(String reason) {
         Recorder running = recorder;
         return running != null && running.isRefusing() ? reason : explain(reason);

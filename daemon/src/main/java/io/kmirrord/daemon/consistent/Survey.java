@@ -96,7 +96,7 @@ record Survey(
                 decided, offsets, groups, Set.copyOf(newest.orElseThrow().base().localGroups()), summary(), expiresMs);
     }
 
-    /** Returns what the points truncate. */
+    /** Returns the ranges that the points truncate. */
     Map<TopicPartition, Offers.Range> truncations() {
         Map<TopicPartition, Offers.Range> all = new HashMap<>();
         points().forEach(point -> all.putAll(truncations(point)));

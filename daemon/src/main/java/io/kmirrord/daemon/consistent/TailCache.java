@@ -18,7 +18,7 @@ final class TailCache {
     /** About 150 bytes of heap each. */
     static final int MOST_BATCHES = 150_000;
 
-    /** While it is the same, a log with a cleaner limit only grows above that limit. */
+    /** While the version is unchanged, a log with a cleaner limit only grows above that limit. */
     record Version(UUID topicId, long generation, int leaderEpoch, Cuts cuts) {}
 
     /**
@@ -51,7 +51,7 @@ final class TailCache {
     }
 
     /**
-     * Starts a search, and forgets what has changed or the last search did not need.
+     * Starts a search, and evicts the batches that have changed or that the last search did not need.
      *
      * @param versions of the partitions whose batches may be kept
      */

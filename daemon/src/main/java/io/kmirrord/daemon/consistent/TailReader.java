@@ -32,7 +32,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param ends the high watermarks at which to stop; a partition without one counts as empty
  */
 record TailReader(WireClient client, ClusterMetadata metadata, Map<TopicPartition, Long> ends, TailCache cache) {
-    /** A stuck journal, or a transaction that never ends, would have hours of data read again and again. */
+    /** A stuck journal, or a transaction that never ends, would cause hours of data to be read repeatedly. */
     static final Duration MOST_TIME = Duration.ofSeconds(60);
 
     private static final int MOST_MARKERS = 1_000_000;
@@ -111,7 +111,7 @@ record TailReader(WireClient client, ClusterMetadata metadata, Map<TopicPartitio
         return skipped.get();
     }
 
-    /** Returns the number of markers taken. */
+    /** Returns the number of markers consumed. */
     private int takeCached(TopicPartition partition, Builder builder) {
         int markers = 0;
         while (!builder.isComplete()) {

@@ -28,11 +28,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives up the journal and the uncompacted logs before each topic's newest recovery point, but keeps at least one window. It moves
- * only with the recording, so it stands still while the source is silent. Confined to one thread; calls block.
+ * Releases the journal and the uncompacted logs before each topic's newest recovery point, but keeps at least one window. It moves only
+ * with the recording, so it does not advance while the source is unresponsive. Confined to one thread; calls block.
  */
 final class Window {
-    /** The journal's size at which an old point is given up. The topic's retention is twice as large. */
+    /** The journal's size at which an old point is discarded. The topic's retention is twice as large. */
     static final long MOST_JOURNAL_BYTES = 512L << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(Window.class);
@@ -213,7 +213,7 @@ final class Window {
         return overtaken;
     }
 
-    /** Returns the partitions of which no recovery point needs anything any more. */
+    /** Returns the partitions whose records no recovery point needs any more. */
     private Set<TopicPartition> released(
             Scope scope, Survey survey, Set<String> abandoned, Set<TopicPartition> overtaken, long nowMs) {
         Set<String> topics = new HashSet<>();

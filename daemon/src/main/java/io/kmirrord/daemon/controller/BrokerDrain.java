@@ -9,11 +9,11 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Progress of taking ids from one broker. A value; pure.
+ * Progress of draining producer ids from one broker. A value; pure.
  *
- * @param least the broker is drained once it gives this id or a higher one
- * @param taken ids below it that the broker gave
- * @param waitsFor what went wrong last and may pass, null if nothing did
+ * @param least the broker is drained once it assigns this id or a higher one
+ * @param taken the number of lower ids that the broker assigned
+ * @param waitsFor the last transient problem, null if there was none
  * @param done no more ids are requested
  * @param undrained why it is done without being drained, null if it is drained or not done
  */
@@ -30,7 +30,7 @@ record BrokerDrain(
         return new BrokerDrain(least, 0, null, false, null);
     }
 
-    /** The broker gave an id. */
+    /** The broker assigned an id. */
     BrokerDrain took(long id) {
         if (id >= least) {
             return new BrokerDrain(least, taken, null, true, null);
@@ -44,12 +44,12 @@ record BrokerDrain(
                                 + ", more than it can have preallocated; the last was " + id);
     }
 
-    /** The broker refused. */
+    /** The broker rejected the request. */
     BrokerDrain refused(Errors error) {
         if (error == Errors.CLUSTER_AUTHORIZATION_FAILED) {
             return end(true, error.name());
         }
-        // A broker whose stock is used up says so until the controller has given it the next block.
+        // A broker that has used up its ids returns this error until the controller has given it the next block.
         if (error == Errors.COORDINATOR_LOAD_IN_PROGRESS) {
             return waits("it is waiting for a new block of producer ids from the controller");
         }
@@ -58,22 +58,22 @@ record BrokerDrain(
                 : end(false, "it returned " + error.name());
     }
 
-    /** The connection was refused, was lost, or is not made yet. */
+    /** The connection was refused, was lost, or is not established yet. */
     BrokerDrain unreachable() {
         return waits("it is unreachable");
     }
 
-    /** The broker does not believe who the daemon is, or the other way round; repeated, that ends the same. */
+    /** Authentication failed in either direction; a retry would fail the same way. */
     BrokerDrain unauthenticated(AuthenticationException problem) {
         return end(false, "authentication failed: " + problem.getMessage());
     }
 
-    /** The broker does not know the request. */
+    /** The broker does not support the request. */
     BrokerDrain unsupported(String why) {
         return end(false, "the request failed: " + why);
     }
 
-    /** The time is over; one that is done stays as it is. */
+    /** The timeout has expired; a drain that is already done is unchanged. */
     BrokerDrain late(long waitedMs) {
         if (done) {
             return this;

@@ -25,13 +25,13 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 
 /**
- * Has the active controller create topics, move fences, raise leader epochs and reserve producer ids. Each call may be repeated,
- * and is, until the controller answers or the time is up. Calls for partitions of one topic are merged. Thread-safe; does not
- * block. Futures complete on a thread of the bridge's client, or fail with a {@link BridgeException} or an
+ * Sends requests to the active controller to create topics, move fences, raise leader epochs and reserve producer ids. Each call is safe to
+ * repeat, and is retried until the controller responds or the timeout expires. Calls for partitions of one topic are merged. Thread-safe;
+ * does not block. Futures complete on a thread of the bridge's client, or fail with a {@link BridgeException} or an
  * {@link java.io.IOException}.
  */
 public final class ControllerCalls {
-    /** In place of a partition: all of the topic, those to come included. */
+    /** In place of a partition: all partitions of the topic, including future ones. */
     public static final int ALL_PARTITIONS = -1;
 
     private final RepeatedCalls calls;
@@ -42,7 +42,7 @@ public final class ControllerCalls {
 
     private record EpochKey(UUID topicId, MirrorRef ref) {}
 
-    /** Makes calls by way of the local bridge. */
+    /** Makes calls through the local bridge. */
     public ControllerCalls(BridgeClient bridge, Backoff backoff) {
         this(bridge, backoff, Runnable::run);
     }
@@ -54,7 +54,7 @@ public final class ControllerCalls {
         this.epochs = new MergedCalls<>(this::raise, gathering);
     }
 
-    /** Moves a partition, or {@link #ALL_PARTITIONS}, to at least a phase, as {@link Request.AdvanceFence} says. */
+    /** Moves a partition, or {@link #ALL_PARTITIONS}, to at least a phase, as described in {@link Request.AdvanceFence}. */
     public CompletableFuture<Response.FenceAdvanced> advanceFence(
             UUID topicId, MirrorRef ref, Phase phase, int partition, boolean decideStop) {
         return fences.add(new FenceKey(topicId, ref, phase, decideStop), partition, 0);
@@ -78,7 +78,7 @@ public final class ControllerCalls {
         return calls.send(new Request.EnsureEpoch(key.ref(), key.topicId(), minEpochs), Response.Written.class);
     }
 
-    /** Creates a topic; done as well where the topic exists with its name and id. */
+    /** Creates a topic; also succeeds if the topic exists with the same name and id. */
     public CompletableFuture<Response.Written> createTopic(Request.CreateTopic request) {
         return calls.send(request, Response.Written.class);
     }
@@ -89,9 +89,9 @@ public final class ControllerCalls {
     }
 
     /**
-     * Makes the cluster give out producer ids from the given one on.
+     * Makes the cluster assign producer ids starting at the given one.
      *
-     * @return from which id on it does, which is higher if a higher one was reserved before
+     * @return the effective first id, which is higher if a higher one was reserved before
      */
     public CompletableFuture<Long> reserveProducerIds(long next) {
         return calls.send(new Request.ReserveProducerIds(next), Response.Written.class)
@@ -133,14 +133,14 @@ public final class ControllerCalls {
     }
 
     /**
-     * Sets or raises the cleaner limit of a topic, as {@link Request.LimitCleaner} says. Calls for many topics may be made
+     * Sets or raises the cleaner limit of a topic, as described in {@link Request.LimitCleaner}. Calls for many topics may be made
      * together: the bridge sends them to the controller in batches.
      */
     public CompletableFuture<Response.Written> limitCleaner(MirrorRef ref, UUID topicId, Map<Integer, Long> offsets) {
         return calls.send(new Request.LimitCleaner(ref, topicId, Map.copyOf(offsets)), Response.Written.class);
     }
 
-    /** Returns the limits in force on the local node, in the order of the partitions, as {@link Response.CleanerLimits} says. */
+    /** Returns the effective limits on the local node, in the order of the partitions, as described in {@link Response.CleanerLimits}. */
     public CompletableFuture<List<Long>> cleanerLimits(List<TopicIdPartition> partitions) {
         return calls.send(new Request.DescribeCleanerLimits(partitions), Response.CleanerLimits.class)
                 .thenApply(Response.CleanerLimits::offsets);
@@ -184,7 +184,7 @@ public final class ControllerCalls {
                 });
     }
 
-    /** Returns what is wrong with the storage bridges of controllers, by node id; those that are fine are absent. Never fails. */
+    /** Returns the problems of the storage bridges of controllers, by node id; healthy bridges are omitted. Never fails. */
     public CompletableFuture<Map<Integer, String>> check(Collection<Integer> controllers) {
         return calls.send(new Request.CheckControllers(List.copyOf(controllers)), Response.ControllersChecked.class)
                 .handle((checked, problem) -> {

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 /**
  * Outcome of a drain. Immutable.
  *
- * @param brokers that were asked: all that are registered
- * @param undrained those of them that may still give out ids that are too low, and why; none: the drain is proved
+ * @param brokers that were queried: all registered brokers
+ * @param undrained the brokers that may still assign ids that are too low, and why; empty if the drain is verified
  */
 public record DrainReport(Set<Integer> brokers, Map<Integer, Undrained> undrained) {
     public DrainReport {

@@ -25,17 +25,14 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs one drain of old producer ids from the brokers. Confined to the thread that calls {@link #run}, but for
- * {@link #stop}.
- */
+/** Runs one drain of old producer ids from the brokers. Confined to the thread that calls {@link #run}, except for {@link #stop}. */
 final class DrainRun {
     private static final String CLIENT_ID = "kmirrord-producer-ids";
     /** The timeout of a poll. A stop is seen only between polls. */
     private static final long POLL_MS = 50;
-    /** Requests under way to a broker: it serves them one by one, but need not wait for the next. */
+    /** Requests in flight to a broker: it serves them sequentially, but need not wait for the next. */
     private static final int IN_FLIGHT = 10;
-    /** Pause before the next request to a broker that refused with a retriable error. */
+    /** Pause before the next request to a broker that returned a retriable error. */
     private static final long AGAIN_MS = 20;
 
     private final AdminClientConfig config;
@@ -56,7 +53,7 @@ final class DrainRun {
         stopped = true;
     }
 
-    /** Returns how it ended, by broker. Blocks for as long as it may take at most. */
+    /** Returns the outcome by broker. Blocks for at most the timeout of the drain. */
     Map<Integer, BrokerDrain> run() {
         try (Metrics metrics = new Metrics();
                 NetworkClient client = client(metrics)) {
@@ -87,7 +84,7 @@ final class DrainRun {
     }
 
     private void ask(NetworkClient client, Node broker, long nowMs) {
-        // Not ready before the last request is sent, nor while as many as may be are under way.
+        // A broker is not ready before the last request is sent, or while the maximum number of requests is in flight.
         if (!isDone(broker) && notBefore.getOrDefault(broker.id(), 0L) <= nowMs && client.ready(broker, nowMs)) {
             client.send(client.newClientRequest(broker.idString(), request(), nowMs, true), nowMs);
         }
@@ -108,7 +105,7 @@ final class DrainRun {
     private static InitProducerIdRequest.Builder request() {
         return new InitProducerIdRequest.Builder(new InitProducerIdRequestData()
                 .setTransactionalId(null)
-                // Only of transactions; it must be positive all the same.
+                // Applies only to transactions, but must be positive anyway.
                 .setTransactionTimeoutMs(1));
     }
 
@@ -137,7 +134,7 @@ final class DrainRun {
     }
 
     private void update(int broker, UnaryOperator<BrokerDrain> change) {
-        // What was under way when it ended changes nothing any more.
+        // Responses that were in flight when the drain ended are ignored.
         draws.computeIfPresent(broker, (id, draw) -> draw.done() ? draw : change.apply(draw));
     }
 

@@ -17,23 +17,23 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges calls for partitions that have the same key: one is under way, and those that come meanwhile go together in the next.
- * Where the controller refuses several partitions together, each is requested alone, so that an odd one does not stop the
- * others. Thread-safe.
+ * Merges calls for partitions that have the same key: one call is in flight, and those that arrive meanwhile are sent together in the next.
+ * If the controller rejects several partitions together, each is requested separately, so that one bad partition does not block the others.
+ * Thread-safe.
  *
- * @param <K> what merged calls have in common, such as the topic
- * @param <R> the answer
+ * @param <K> the key that merged calls share, such as the topic
+ * @param <R> the response
  */
 final class MergedCalls<K, R> {
-    /** Most partitions that the bridge writes into the metadata log at once. */
+    /** The maximum number of partitions that the bridge writes to the metadata log in one operation. */
     private static final int MOST = 500;
-    /** Refusals that may be about one of several partitions. */
+    /** Rejections that may concern only one of several partitions. */
     private static final Set<ErrorCode> OF_ONE_PARTITION = EnumSet.of(
             ErrorCode.UNKNOWN_PARTITION, ErrorCode.NOT_FENCED, ErrorCode.FENCE_MISMATCH, ErrorCode.INVALID_REQUEST);
 
     private final BiFunction<K, Map<Integer, Integer>, CompletableFuture<R>> calls;
     private final Executor first;
-    /** Calls that wait behind one that is under way; no entry where none is. Guarded by this. */
+    /** Calls that wait behind one in flight; a key without a call in flight has no entry. Guarded by this. */
     private final Map<K, List<Part<R>>> waiting = new HashMap<>();
 
     private record Part<R>(int partition, int value, CompletableFuture<R> outcome) {
@@ -48,14 +48,14 @@ final class MergedCalls<K, R> {
 
     /**
      * @param calls makes a call with the highest value requested, by partition
-     * @param first starts the first call of a key; those that come until then go with it
+     * @param first starts the first call of a key; calls that arrive until then are merged into it
      */
     MergedCalls(BiFunction<K, Map<Integer, Integer>, CompletableFuture<R>> calls, Executor first) {
         this.first = first;
         this.calls = calls;
     }
 
-    /** Asks for a value of a partition; of several for the same partition the highest counts. */
+    /** Requests a value for a partition; the highest of several values for the same partition wins. */
     CompletableFuture<R> add(K key, int partition, int value) {
         Part<R> part = new Part<>(partition, value, new CompletableFuture<>());
         synchronized (this) {

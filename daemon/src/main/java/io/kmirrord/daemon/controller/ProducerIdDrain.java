@@ -16,12 +16,11 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.Node;
 
 /**
- * Takes producer ids from brokers until each gives one that is high enough. A broker holds up to two blocks of 1,000, which
- * it got before ids were reserved and would give to its clients after that.
+ * Takes producer ids from brokers until each assigns one that is high enough. A broker holds up to two blocks of 1,000, which it received
+ * before the ids were reserved and would still assign to its clients afterwards.
  *
- * <p>The ids are drawn from each broker itself, which Kafka's public clients cannot do: they ask any. The connections are
- * those of Kafka's own network client, so that whatever the daemon's settings say of security holds for them too.
- * Thread-safe; a run has a thread of its own.
+ * <p>The ids are requested from each specific broker, which Kafka's public clients cannot do: they use any broker. The connections are
+ * those of Kafka's own network client, so the daemon's security settings apply to them too. Thread-safe; each run has its own thread.
  */
 public final class ProducerIdDrain implements AutoCloseable {
     private static final String THREAD = "kmirrord-producer-ids";
@@ -31,7 +30,7 @@ public final class ProducerIdDrain implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Makes a drain; nothing is connected yet.
+     * Creates a drain; nothing is connected yet.
      *
      * @param client properties of Kafka's clients, as for an Admin client
      */
@@ -40,12 +39,12 @@ public final class ProducerIdDrain implements AutoCloseable {
     }
 
     /**
-     * Drains brokers, all at the same time. Idempotent: of one that is drained already few ids are taken.
+     * Drains brokers, all concurrently. Idempotent: only a few ids are taken from a broker that is already drained.
      *
      * @param brokers addresses by id, on the listener that the properties are for
      * @param least 1 or more
-     * @param within after which brokers that are not drained are given up; the future completes soon after
-     * @return fails if no connection can be made at all, such as by settings that Kafka's client refuses
+     * @param within the timeout, after which brokers that are not drained are abandoned; the future completes soon after
+     * @return fails if no connection can be made at all, for example because Kafka's client rejects the settings
      */
     public CompletableFuture<DrainReport> drain(Map<Integer, Endpoint> brokers, long least, Duration within) {
         List<Node> nodes = new ArrayList<>();
@@ -79,7 +78,7 @@ public final class ProducerIdDrain implements AutoCloseable {
         return new DrainReport(draws.keySet(), undrained);
     }
 
-    /** Ends what runs, whose brokers count as not drained. Idempotent; does not block. */
+    /** Stops the running drains, whose brokers count as not drained. Idempotent; does not block. */
     @Override
     public void close() {
         closed = true;

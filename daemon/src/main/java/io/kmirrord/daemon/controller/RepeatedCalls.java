@@ -17,13 +17,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends requests to the local bridge, and retries them after retriable errors. So many at a time as the bridge hands on
- * together; the others wait here, where their time does not run yet. Thread-safe.
+ * Sends requests to the local bridge, and retries them after retriable errors. It sends only as many at a time as the bridge forwards
+ * together; the others wait in a queue, where their timeout has not started yet. Thread-safe.
  */
 final class RepeatedCalls {
     private static final int AT_ONCE = 64;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-    /** Attempts to take a fence that another mirror still holds: it may be about to let go. */
+    /** Attempts to take a fence that another mirror still holds: it may be about to release it. */
     private static final int CHECKS = 6;
 
     private final BridgeClient bridge;

@@ -12,9 +12,9 @@ import java.util.Set;
  * The last findings about the mirrors of this coordinator, for metrics and operators. Immutable.
  *
  * @param mirrors that this daemon coordinates
- * @param expected partitions of these at the destination, stopped topics left out, by mirror
- * @param unowned partitions of these that should have an actor and have none, each with the reason
- * @param groups what was done with group offsets, by mirror
+ * @param expected their partitions on the destination, excluding stopped topics, by mirror
+ * @param unowned their partitions that should have an actor and have none, each with the reason
+ * @param groups the status of the group offset sync, by mirror
  * @param inSync findings about the ISR, by mirror
  */
 public record CoordinatorStatus(

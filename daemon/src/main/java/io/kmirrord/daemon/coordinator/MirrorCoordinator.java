@@ -43,11 +43,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Coordinates the mirrors whose partition of the state topic the local broker leads: that leadership is the lease. What
- * is written is decided after a read to the end of that partition; a predecessor that half did something is followed up,
- * not repeated. While the state topic is in doubt nothing is done.
+ * Coordinates the mirrors whose partition of the state topic the local broker leads: that leadership is the lease. Each write is decided
+ * after a read to the end of that partition; a predecessor's unfinished work is completed, not repeated. The coordinator does nothing while
+ * the state topic's health is in doubt.
  *
- * <p>Confined to its queue, but for {@link #start} and {@link #status}; each {@link MirrorLease} has threads of its own.
+ * <p>Confined to its queue, except for {@link #start} and {@link #status}; each {@link MirrorLease} has threads of its own.
  */
 public final class MirrorCoordinator implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MirrorCoordinator.class);
@@ -81,7 +81,7 @@ public final class MirrorCoordinator implements AutoCloseable {
         this.cleanup = new StateCleanup(parts, cleanup, this::coordinates);
     }
 
-    /** Follows the state topic and begins to watch. To be called once, on any thread. */
+    /** Follows the state topic and starts monitoring. To be called once, on any thread. */
     public void start() {
         parts.topic().listen(new StateTopic.Listener() {
             @Override
@@ -105,8 +105,8 @@ public final class MirrorCoordinator implements AutoCloseable {
     }
 
     /**
-     * The partitions of the state topic that the local broker leads; without the bridge: none. To be called on the queue,
-     * with each change.
+     * Sets the partitions of the state topic that the local broker leads; none without the bridge. To be called on the queue, with each
+     * change.
      */
     public void led(Set<Integer> statePartitions) {
         led = Set.copyOf(statePartitions);
@@ -122,7 +122,7 @@ public final class MirrorCoordinator implements AutoCloseable {
         cleanupThread.close();
     }
 
-    /** Returns what was found last. Thread-safe. */
+    /** Returns the latest status. Thread-safe. */
     public CoordinatorStatus status() {
         return status;
     }
@@ -215,7 +215,7 @@ public final class MirrorCoordinator implements AutoCloseable {
         }
     }
 
-    /** Begins and ends leases. */
+    /** Starts and ends leases. */
     private void settle() {
         Set<String> mine = new HashSet<>();
         if (healthy) {

@@ -59,15 +59,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Coordinates one mirror for as long as the local broker leads its partition of the state topic. Three threads run most
- * of it, one job at a time each: one starts and finds topics, one syncs groups, configs and ACLs, and one promotes and
- * compares. So group offsets go on while a start waits for a broker, and an operator gets an answer while a sync waits
- * for the source. A fourth watches the destination's topic configs, and never waits for the source. A fifth evaluates the
- * readiness for a disaster, which must not delay a move.
+ * Coordinates one mirror for as long as the local broker leads its partition of the state topic. Three threads run most of it, one job at a
+ * time each: one starts and finds topics, one syncs groups, configs and ACLs, and one promotes and compares. So the group offset sync
+ * continues while a start waits for a broker, and an operator gets a response while a sync waits for the source. A fourth watches the
+ * destination's topic configs, and never waits for the source. A fifth evaluates the readiness for a disaster, which must not delay a move.
  * Thread-safe; does not block.
  */
 final class MirrorLease implements Coordinator, AutoCloseable {
-    /** Soon after the lease began, so that work that a predecessor left half done goes on. */
+    /** Soon after the lease starts, so that a predecessor's unfinished work continues. */
     private static final Duration FIRST = Duration.ofSeconds(1);
 
     private final MirrorCalls calls;
@@ -93,7 +92,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     private final Supplier<@Nullable Duration> configCheck;
     private final PeriodicCheck<?> beginnings;
     private final long startedNanos = System.nanoTime();
-    /** Confined to the thread of questions. */
+    /** Confined to the {@code questions} thread, which serves requests. */
     private final Set<RecordKey.Request> served = new HashSet<>();
 
     MirrorLease(CoordinatorParts parts, String mirror, HeartbeatMonitor heartbeats, Supplier<Clients> clients) {
@@ -190,7 +189,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         return () -> configs.drift().next(() -> syncs.soon(early));
     }
 
-    /** Ends the lease: no job goes on beyond the call that it waits for. */
+    /** Ends the lease: no job continues beyond the call that it waits for. */
     @Override
     public void close() {
         topics.close();
@@ -315,7 +314,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         return Stream.of(ConfigSync.SUBJECT, AclSync.SUBJECT).map(rounds::get).toList();
     }
 
-    /** Runs a discovery that begins after this call. */
+    /** Runs a discovery that starts after this call. */
     private CompletableFuture<DiscoveryJob.Found> discoverNow() {
         return CompletableFuture.supplyAsync(
                 () -> {
@@ -326,7 +325,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
                 work -> topics.soon(request("discovery of topics", once(work))));
     }
 
-    /** Runs checks of the destination's topic configs and log start offsets that begin after this call. */
+    /** Runs checks of the destination's topic configs and log start offsets that start after this call. */
     private CompletableFuture<Void> checkNow() {
         return CompletableFuture.allOf(
                 CompletableFuture.supplyAsync(

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Requests to check a source, answered by one node. What a source lets one do is tried with brokers. */
+/** Requests to check a source, served by one node. Permissions on a source are tested with real brokers. */
 final class SourceChecksTest {
     private static final long NOW_MS = 1_000;
 
@@ -57,7 +57,7 @@ final class SourceChecksTest {
 
     private volatile @Nullable String expectedCluster;
 
-    /** West has no profile here; others are named by their address. */
+    /** West has no profile on this host; others are named by their address. */
     private final class Sources implements SourceClients {
         @Override
         public SourceConnection open(String mirror, SourceSettings settings, @Nullable String clusterId)
@@ -104,7 +104,7 @@ final class SourceChecksTest {
     }
 
     @Test
-    void eachNodeAnswersForItselfAlsoWhatWasAskedBeforeItCame() {
+    void eachNodeRespondsForItselfIncludingToRequestsFromBeforeItsStart() {
         ask("before", 3, "source.profile", "west", 2_000);
         ask("late", 3, "source.profile", "west", 500);
         listen();
@@ -124,7 +124,7 @@ final class SourceChecksTest {
     }
 
     @Test
-    void aRefusedLoginIsNamedWithWhatToDo() {
+    void anAuthenticationFailureIsReportedWithARemedy() {
         listen();
         source.refuseMetadata(new WireException(ErrorCategory.UNAUTHENTICATED, "refused the login of mirror", null));
         ask("r", 3, "source.bootstrap.servers", "127.0.0.1:1", 2_000);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Defaults and full mapping of each config record, and what is said about bad ones. */
+/** Defaults and full mapping of each config record, and the errors for invalid values. */
 final class ConfigTest {
     private static final Map<String, String> REQUIRED = Map.of(
             "bootstrap.servers", "h1:9092",
@@ -83,7 +83,7 @@ final class ConfigTest {
         }
 
         @Test
-        void badValuesAreNamedWithWhatIsAccepted() {
+        void invalidValuesAreReportedWithTheAcceptedRange() {
             assertThat(problem("bootstrap.servers", "h1")).contains("'h1'", "host:port");
             assertThat(problem("salvage.dir", "x")).contains("'x'", "absolute");
             assertThat(problem("data.dir", "y")).contains("'y'", "absolute");
@@ -131,7 +131,7 @@ final class ConfigTest {
         }
 
         @Test
-        void badValuesAreNamedWithWhatIsAccepted() {
+        void invalidValuesAreReportedWithTheAcceptedOnes() {
             assertThat(problem("bridge.socket", "x/y")).contains("'x/y'", "absolute");
             assertThat(problem("append.in.flight", "many")).contains("'many'", "a whole number from 1 to 64");
         }
@@ -178,13 +178,13 @@ final class ConfigTest {
         }
 
         @Test
-        void backoffMustNotFall() {
+        void theMaximumBackoffMustNotBeBelowTheMinimum() {
             assertThat(problem("retry.backoff.max.ms", "20")).contains("'20'", "at least retry.backoff.min.ms, 100");
         }
     }
 
     @Test
-    void allProblemsAreReportedAtOnce() {
+    void allProblemsAreReportedTogether() {
         assertThat(problems(Map.of("shards", "x", "salvage.dri", "/x")))
                 .containsExactlyInAnyOrder(
                         "bootstrap.servers is missing; it has no default",

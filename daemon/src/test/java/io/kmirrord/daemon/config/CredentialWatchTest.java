@@ -49,7 +49,7 @@ final class CredentialWatchTest {
     }
 
     @Test
-    void earlierPropertiesYieldTheChangedLogin() throws IOException {
+    void earlierPropertiesYieldTheChangedCredentials() throws IOException {
         Map<String, Object> earlier = credentials.properties();
         assertThat(watch.reload()).isFalse();
         settings(LOGIN.formatted("second"), "SASL_PLAINTEXT");
@@ -66,7 +66,7 @@ final class CredentialWatchTest {
     }
 
     @Test
-    void aMalformedLoginOrAnotherProtocolChangesNothing() throws IOException {
+    void malformedCredentialsOrAnotherProtocolChangeNothing() throws IOException {
         settings("half written", "SASL_PLAINTEXT");
         assertThat(watch.reload()).isFalse();
         settings(LOGIN.formatted("second"), "SASL_SSL");

@@ -18,7 +18,7 @@ import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Settings with damaged keys and values: usable, or refused with problems of one line each. */
+/** Settings with damaged keys and values: usable, or rejected with one line per problem. */
 final class DamagedSettingsTest {
     private static final String DAEMON = """
             bootstrap.servers=h1:9092,[::1]:9093
@@ -64,7 +64,7 @@ final class DamagedSettingsTest {
     Path dir;
 
     @Test
-    void ofADaemon() {
+    void damagedDaemonSettingsAreUsableOrRejected() {
         Path file = dir.resolve("main.properties");
         int accepted = new HostileInput("settings of a daemon", 1_500, 16 << 20)
                 .feed(random -> TextMutations.utf8(DAEMON, random), text -> {
@@ -75,7 +75,7 @@ final class DamagedSettingsTest {
     }
 
     @Test
-    void ofAMirror() {
+    void damagedMirrorSettingsAreUsableOrRejected() {
         int accepted = new HostileInput("settings of a mirror", 1_500, 16 << 20)
                 .feed(
                         random -> TextMutations.of(MIRROR, random),

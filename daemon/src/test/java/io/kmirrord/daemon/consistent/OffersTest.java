@@ -27,7 +27,7 @@ final class OffersTest {
     }
 
     @Test
-    void anOperatorWhoComesLateConfirmsAgain() {
+    void aConfirmationOfAnExpiredFigureIsNotAccepted() {
         assertThat(offers.covers(5, GROWN, Offers.VALID.toNanos() + 1)).isFalse();
     }
 

@@ -98,7 +98,7 @@ final class TailCacheTest {
         return search(new Tail.Range(from, log.lastKey(), 0, 0, false));
     }
 
-    /** Requires the result of a read without a cache, and returns the number of fetches. */
+    /** Asserts that the result equals that of a read without a cache, and returns the number of fetches. */
     private int search(Tail.Range range) throws NoRecoveryPoint {
         FetchSession session = proxy(
                 FetchSession.class,

@@ -94,7 +94,7 @@ class TailReaderTest {
     }
 
     @Test
-    void recordsThatAreMissingBeyondTheJournalAreNoGap() {
+    void recordsThatAreMissingBeyondTheJournalAreNotAGap() {
         Tail tail = read(
                 0,
                 new Tail.Range(0, 1, 1_000, 0, false),

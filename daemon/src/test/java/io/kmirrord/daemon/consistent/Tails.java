@@ -11,7 +11,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 public final class Tails {
     private Tails() {}
 
-    /** Reads a log, whose first batch at or after an offset {@code batches} returns. */
+    /** Reads a log; {@code batches} returns its first batch at or after an offset. */
     public static Tail read(
             long logStart, Tail.Range range, long highWatermark, LongFunction<Optional<RecordBatch>> batches) {
         TailReader.Builder builder = new TailReader.Builder(logStart, range, highWatermark);

@@ -104,7 +104,7 @@ final class WindowAtGapTest {
     }
 
     @Test
-    void itRestartsOnceTheRestOfItsSetHasCaughtUp() {
+    void thePartitionRestartsOnceTheRestOfItsSetHasCaughtUp() {
         window.move(scope(), survey(SOURCE_END - 1), new Window.Recording(true, true), NOW_MS);
         assertThat(raised).isEmpty();
 
@@ -114,7 +114,7 @@ final class WindowAtGapTest {
 
     @ParameterizedTest
     @CsvSource({"false,true", "true,false", "false,false"})
-    void itKeepsThePointUnlessTheSourceWasRecordedAtBothEndsOfTheSearch(boolean atStart, boolean atEnd) {
+    void thePointIsKeptUnlessTheSourceWasRecordedAtBothEndsOfTheSearch(boolean atStart, boolean atEnd) {
         Window.Moved moved = window.move(scope(), survey(SOURCE_END), new Window.Recording(atStart, atEnd), NOW_MS);
 
         assertThat(raised).isEmpty();

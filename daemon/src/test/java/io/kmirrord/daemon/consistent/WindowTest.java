@@ -37,7 +37,7 @@ final class WindowTest {
     private static final int BASES = 10;
     private static final long BASE_MS = 30_000;
 
-    /** Of the index in memory, whose half counts as a full journal. */
+    /** The size of the in-memory index. The journal counts as full when the index takes half of the memory limit. */
     private static final long INDEX_BYTES = BASES * 548;
 
     private final Scope scope = scope();
@@ -144,7 +144,7 @@ final class WindowTest {
     }
 
     @Test
-    void aSearchThatCouldNotTellGivesUpNothingOfItsSet() {
+    void anInconclusiveSearchDiscardsNothingOfItsSet() {
         move(
                 true,
                 spans -> new Verdict.Blocked(
@@ -154,7 +154,7 @@ final class WindowTest {
     }
 
     @Test
-    void aGrowingJournalIsReportedBeforeThePointIsGivenUpAndNeverAfterTheLossOfTheSource() {
+    void aGrowingJournalIsReportedBeforeThePointIsDiscardedAndNeverAfterSourceLoss() {
         mostBytes = 3 * INDEX_BYTES;
         assertThat(moveWithOldPoint(true).warning()).isPresent();
         assertThat(disk.start).isEqualTo(2);
@@ -168,7 +168,7 @@ final class WindowTest {
     }
 
     @Test
-    void aFillingDiskIsReportedBeforeThePointIsGivenUpAndOnlyWhileItsTopicsGrow() {
+    void aFillingDiskIsReportedBeforeThePointIsDiscardedAndOnlyWhileItsTopicsGrow() {
         moveWithOldPoint(true);
         disk.free = 0.15;
         end++;

@@ -19,7 +19,7 @@ final class BrokerDrainTest {
     }
 
     @Test
-    void aBrokerThatWasDrainedBeforeGivesASingleId() {
+    void aBrokerThatWasDrainedBeforeAssignsASingleId() {
         BrokerDrain draw = BrokerDrain.begin(LEAST).took(LEAST);
         assertThat(draw.done()).isTrue();
         assertThat(draw.undrained()).isNull();
@@ -28,7 +28,7 @@ final class BrokerDrainTest {
     }
 
     @Test
-    void twoBlocksAreTakenAndThenTheNewOneBegins() {
+    void twoBlocksAreDrainedBeforeTheNewBlockStarts() {
         BrokerDrain draw = BrokerDrain.begin(LEAST);
         for (int id = 0; id < 2_000; id++) {
             draw = draw.took(id);
@@ -41,7 +41,7 @@ final class BrokerDrainTest {
     }
 
     @Test
-    void aBrokerWithoutEndIsGivenUp() {
+    void aBrokerThatNeverRunsOutOfOldIdsIsAbandoned() {
         BrokerDrain draw = BrokerDrain.begin(LEAST);
         int id = 0;
         while (!draw.done()) {
@@ -52,7 +52,7 @@ final class BrokerDrainTest {
     }
 
     @Test
-    void whatMayPassIsWaitedForAndNamedInTheEnd() {
+    void transientErrorsAreRetriedAndReportedAtTheTimeout() {
         BrokerDrain begun = BrokerDrain.begin(LEAST).took(7);
         assertThat(why(begun.late(9_000))).isEqualTo("it responds slowly; gave up after 9000 ms and 1 id");
         assertThat(begun.late(9_000).undrained()).matches(Undrained::slow);
@@ -70,7 +70,7 @@ final class BrokerDrainTest {
     }
 
     @Test
-    void whatDoesNotPassEndsAtOnce() {
+    void permanentErrorsEndTheDrainImmediately() {
         BrokerDrain begun = BrokerDrain.begin(LEAST);
         BrokerDrain unauthorized = begun.refused(Errors.CLUSTER_AUTHORIZATION_FAILED);
         assertThat(unauthorized.undrained()).isEqualTo(new Undrained(true, "CLUSTER_AUTHORIZATION_FAILED"));

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests which calls are merged, repeated and reported. */
+/** Tests which calls are merged, retried and reported. */
 final class ControllerCallsTest {
     private static final UUID TOPIC = new UUID(1, 2);
     private static final MirrorRef REF = new MirrorRef("dr", 7);
@@ -34,11 +34,11 @@ final class ControllerCallsTest {
             new ControllerCalls(bridge, new Backoff(Duration.ofMillis(1), Duration.ofMillis(2)));
 
     @Test
-    void tenThousandPartitionsThatStopAtOnceAreFewCalls() {
+    void tenThousandPartitionsThatStopTogetherNeedFewCalls() {
         List<CompletableFuture<Response.FenceAdvanced>> stops = new ArrayList<>();
         bridge.rule(request -> {
             if (stops.isEmpty()) {
-                // While the first is under way, all others ask.
+                // All other calls arrive while the first is in flight.
                 stops.add(new CompletableFuture<>());
                 IntStream.range(1, 10_000).forEach(partition -> stops.add(stop(partition)));
             }
@@ -59,7 +59,7 @@ final class ControllerCallsTest {
     }
 
     @Test
-    void anOddPartitionStopsNoOther() {
+    void aRejectedPartitionDoesNotBlockTheOthers() {
         List<CompletableFuture<Response.Written>> raised = new ArrayList<>();
         bridge.rule(request -> {
             if (raised.isEmpty()) {
@@ -80,7 +80,7 @@ final class ControllerCallsTest {
     }
 
     @Test
-    void ofSeveralEpochsForAPartitionTheHighestIsAskedFor() {
+    void theHighestOfSeveralEpochsForAPartitionIsRequested() {
         List<CompletableFuture<?>> others = new ArrayList<>();
         bridge.rule(request -> {
             if (others.isEmpty()) {
@@ -95,7 +95,7 @@ final class ControllerCallsTest {
     }
 
     @Test
-    void whatMayPassIsAskedAgainAndWhatMayNotIsReported() throws Exception {
+    void retriableErrorsAreRetriedAndOthersAreReported() throws Exception {
         List<Exception> failures = new ArrayList<>(List.of(
                 new IOException("connection lost"),
                 new BridgeException(ErrorCode.TIMEOUT, "no controller"),
@@ -114,8 +114,8 @@ final class ControllerCallsTest {
     }
 
     @Test
-    void aBridgeOfAnEarlierReleaseIsNamedWithWhatToDo() {
-        // As a bridge answers to a type of message that it does not know.
+    void aBridgeOfAnEarlierReleaseIsReportedWithARemedy() {
+        // This is how a bridge responds to an unknown message type.
         bridge.rule(request -> new BridgeException(
                 ErrorCode.INVALID_REQUEST,
                 request instanceof Request.AdvanceFence ? 19 : 20,
@@ -145,7 +145,7 @@ final class ControllerCallsTest {
     }
 
     @Test
-    void producerIdsThatAreFurtherOnAlreadyAreReserved() {
+    void aReservationSucceedsIfHigherProducerIdsAreAlreadyReserved() {
         bridge.rule(request -> new BridgeException(ErrorCode.NOT_MONOTONIC, 9_000, "below the present"));
         assertThat(calls.reserveProducerIds(5_000)).succeedsWithin(LONG).isEqualTo(9_000L);
     }

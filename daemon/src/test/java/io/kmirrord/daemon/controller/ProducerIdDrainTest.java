@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Brokers that do not answer; those that do are asked by tests against real ones. */
+/** Tests brokers that do not respond. Responsive brokers are covered by tests against real ones. */
 final class ProducerIdDrainTest {
     private static final String HOST = "127.0.0.1";
     private static final Duration LONG = Duration.ofMinutes(5);
@@ -29,7 +29,7 @@ final class ProducerIdDrainTest {
     }
 
     @Test
-    void brokersThatAreGoneOrSilentAreToldApartAndGivenUpInTime() throws Exception {
+    void downAndUnresponsiveBrokersAreDistinguishedAndAbandonedInTime() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 ClosedPort gone = new ClosedPort();
                 ProducerIdDrain drain = new ProducerIdDrain(Map.of("bootstrap.servers", "unused:1"))) {
@@ -43,7 +43,7 @@ final class ProducerIdDrainTest {
     }
 
     @Test
-    void closingEndsWhatRuns() throws Exception {
+    void closingStopsARunningDrain() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             ProducerIdDrain drain = new ProducerIdDrain(Map.of("bootstrap.servers", "unused:1"));
             Map<Integer, Endpoint> brokers = Map.of(1, new Endpoint(HOST, silent.getLocalPort()));
@@ -55,7 +55,7 @@ final class ProducerIdDrainTest {
     }
 
     @Test
-    void settingsThatKafkasClientRefusesFailTheRun() throws Exception {
+    void settingsThatKafkasClientRejectsFailTheRun() throws Exception {
         try (ProducerIdDrain drain = new ProducerIdDrain(Map.of(
                 "bootstrap.servers",
                 "unused:1",

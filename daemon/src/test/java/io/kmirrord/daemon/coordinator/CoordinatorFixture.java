@@ -62,7 +62,7 @@ public final class CoordinatorFixture implements AutoCloseable {
         });
     }
 
-    /** Starts the coordinator, which hears its own daemon twice and leads the partition of mirror m. */
+    /** Starts the coordinator, which receives two heartbeats of its own daemon and leads the partition of mirror m. */
     public void start() {
         coordinator.start();
         states.beat(1, 1, true);
@@ -107,7 +107,7 @@ public final class CoordinatorFixture implements AutoCloseable {
                 nanos::get);
     }
 
-    /** Writes at once; its writes are not those that tests look at. */
+    /** Writes immediately; tests do not check its writes. */
     private final class ProbeWriter implements StateWriter {
         @Override
         public CompletableFuture<Void> write(List<StateRecord> records) {

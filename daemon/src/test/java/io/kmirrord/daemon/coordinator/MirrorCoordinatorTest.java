@@ -95,7 +95,7 @@ final class MirrorCoordinatorTest {
         }
     }
 
-    /** Lets 20 s pass in which only these daemons are heard. */
+    /** Lets 20 s pass in which only these daemons send heartbeats. */
     private void hearOnly(int... nodes) {
         for (int i = 0; i < 4; i++) {
             nanos.addAndGet(TimeUnit.SECONDS.toNanos(5));
@@ -142,7 +142,7 @@ final class MirrorCoordinatorTest {
     }
 
     @Test
-    void aStartIsOneWriteOfItsDesiredStatesThenOneOfWhatWasWonAndAnsweredOnceTheTopicsAreThere() {
+    void aStartWritesDesiredStatesThenConfigSyncAndRespondsOnceTheTopicsExist() {
         lead();
         start("s1", 7, "a");
         await(() -> retries().size() == 1);
@@ -210,7 +210,7 @@ final class MirrorCoordinatorTest {
     }
 
     @Test
-    void aTopicWhoseConfigsMayNotBeReadHereIsNotMirroredInto() {
+    void aTopicWhoseDestinationConfigsMayNotBeReadIsRejected() {
         destination.topic("a", A, 2);
         configs.refuse("a", new ConfigRefusal(ConfigRefusal.Kind.DENIED, "no DESCRIBE_CONFIGS"));
         lead();
@@ -223,7 +223,7 @@ final class MirrorCoordinatorTest {
     @Test
     @DisplayName(
             "Producer id collision: nothing is written before producer ids are reserved and every broker is drained")
-    void producerIdsComeFirst() {
+    void producerIdsAreReservedAndDrainedBeforeAnythingIsWritten() {
         lead();
         start("s1", 7, "a");
         await(() -> retries().size() == 1);
@@ -255,7 +255,7 @@ final class MirrorCoordinatorTest {
 
     @Test
     @DisplayName("Producer id collision: ids that were reserved higher are kept, those in the source's range are left")
-    void aPresentIdIsJudged() {
+    void theDrainTargetDependsOnTheClustersCurrentProducerId() {
         long higher = RANGE.base() + (3L << 40) + 7;
         controller.nextProducerId(higher);
         lead();
@@ -279,7 +279,7 @@ final class MirrorCoordinatorTest {
     }
 
     @Test
-    void producerIdsThatNobodyReservesRefuseTheStart() {
+    void aFailedProducerIdReservationRejectsTheStart() {
         controller.refuse("no controller");
         lead();
         start("s1", 7, "a");
@@ -302,7 +302,7 @@ final class MirrorCoordinatorTest {
     }
 
     @Test
-    void theMissingNodeIsNamed() {
+    void nodesWithoutABridgeAreReported() {
         hearOnly(1);
         controller.unguarded(Map.of(101, "no bridge"));
         lead();
@@ -315,7 +315,7 @@ final class MirrorCoordinatorTest {
     }
 
     @Test
-    void aSourceThatCannotBeAskedIsNamedAndBadPatternsToo() {
+    void anUnreachableSourceAndInvalidPatternsAreReported() {
         lead();
         source.fail(new IllegalStateException("connection refused"));
         start("s1", 7, "a");
@@ -350,7 +350,7 @@ final class MirrorCoordinatorTest {
     }
 
     @Test
-    void aSuccessorEndsWhatItsPredecessorBegan() {
+    void aSuccessorFinishesTheWorkThatItsPredecessorStarted() {
         states.desired("m", "a", A, 7, 0, Desired.MIRRORING);
         start("s1", 7, "a");
         lead();
@@ -363,7 +363,7 @@ final class MirrorCoordinatorTest {
     }
 
     @Test
-    void aSuccessorRefusesNothingThatItsPredecessorBegan() {
+    void aSuccessorRejectsNothingThatItsPredecessorStarted() {
         // The predecessor's own daemon is down.
         hearOnly(1);
         source.fail(new IllegalStateException("connection refused"));
@@ -380,7 +380,7 @@ final class MirrorCoordinatorTest {
     }
 
     @Test
-    void discoveryStartsWhatIsNewAndAddsPartitions() {
+    void discoveryStartsNewTopicsAndAddsPartitions() {
         states.mirror("m", "source", List.of(".*"), List.of());
         states.desired("m", "a", A, 7, 0, Desired.MIRRORING);
         destination.topic("a", A, 1);
@@ -392,7 +392,7 @@ final class MirrorCoordinatorTest {
                 .isEqualTo(1_000_000);
     }
 
-    @SuppressWarnings("ReferenceEquality") // Each look makes another status.
+    @SuppressWarnings("ReferenceEquality") // Each check creates a new status.
     @Test
     void aDeadDaemonIsNoticedAndItsLeadershipsMove() {
         states.desired("m", "a", A, 7, 0, Desired.MIRRORING);

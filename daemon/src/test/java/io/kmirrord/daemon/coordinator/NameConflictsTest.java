@@ -70,7 +70,7 @@ final class NameConflictsTest {
     }
 
     @Test
-    void theSourcesCopyOfALocalTopicIsSkippedSilentlyUnlessItIsNamed() {
+    void theSourcesMirrorOfALocalTopicIsSkippedSilentlyUnlessItIsNamed() {
         site.destination.topic("payments", OTHER, 1);
         sourceTopic("west.east.payments", OTHER);
 
@@ -83,7 +83,7 @@ final class NameConflictsTest {
     }
 
     @Test
-    void aSecondCopyIsRejected() {
+    void aSecondMirrorOfTheSameTopicIsRejected() {
         site.destination.topic("orders", ORDERS, 1);
 
         assertConflict("west.orders", "with the same topic id, as 'orders'");

@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The cleaner limits of a mirror's topics, which keep the logs as they are from a recovery point on. Thread-safe; calls block, and
- * fail with {@link NoAnswerException}.
+ * The cleaner limits of a mirror's topics, which keep the logs unchanged from a recovery point on. Thread-safe; calls block, and fail with
+ * {@link NoAnswerException}.
  */
 public final class CleanerLimits {
     private static final Logger LOG = LoggerFactory.getLogger(CleanerLimits.class);
@@ -35,7 +35,7 @@ public final class CleanerLimits {
     private final String mirror;
     private final ControllerCalls controller;
 
-    /** By topic, the generation that has got its limit from this coordinator. */
+    /** By topic, the generation that has received its limit from this coordinator. */
     private final Map<String, Long> placed = new ConcurrentHashMap<>();
 
     public CleanerLimits(String mirror, ControllerCalls controller) {
@@ -77,7 +77,7 @@ public final class CleanerLimits {
         return Objects.equals(placed.get(topic.topic()), topic.generation());
     }
 
-    /** Returns the limits in force. A partition without one is left out. */
+    /** Returns the effective limits. A partition without one is left out. */
     public Map<TopicPartition, Long> read(Scope scope, Collection<TopicPartition> partitions) {
         List<TopicPartition> known = new ArrayList<>();
         List<TopicIdPartition> ids = new ArrayList<>();

@@ -23,13 +23,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An index of a journal, which follows it record by record: its recordings, the links between topics, and its decisions. Each
- * entry is parsed once, and only bases leave more than their position. Confined to one thread.
+ * An index of a journal, which follows it record by record: its recordings, the links between topics, and its decisions. Each entry is
+ * parsed once, and only for bases is more than the position retained. Confined to one thread.
  */
 public final class Contents {
     private static final int REASON_CHARS = 2_000;
 
-    /** Of three offsets in a span. */
+    /** The size of three offsets in a span. */
     private static final int PARTITION_BYTES = 3 * Long.BYTES;
 
     private static final int SPAN_BYTES = 500;
@@ -69,7 +69,7 @@ public final class Contents {
         }
     }
 
-    /** @param mostBytes of memory for each of the index, the decisions and incomplete entries; the oldest are dropped */
+    /** @param mostBytes the memory limit for each of the index, the decisions and incomplete entries; the oldest are dropped */
     Contents(long mostBytes) {
         this.mostBytes = mostBytes;
         reader = new JournalFormat.Reader(mostBytes);
@@ -95,7 +95,7 @@ public final class Contents {
         }
     }
 
-    /** A refusal counts even if its reason cannot be read. */
+    /** A {@code Refusal} applies even if its reason cannot be read. */
     private void takeRefusal(Entry entry) {
         refusalOffset = entry.offset();
         refusal = Optional.of(new Refusal(reader.parse(entry, Refusal.class, parsed -> {})
@@ -198,7 +198,7 @@ public final class Contents {
                         .sum();
     }
 
-    /** Returns the larger of two shares: of {@code journalBytes} that the rounds take, and of half the memory that the index takes. */
+    /** Returns the larger of two shares: the rounds' share of {@code journalBytes}, and the index's share of half the memory limit. */
     public double fullness(long journalBytes) {
         return Math.max((double) spans().mapToLong(Span::bytes).sum() / journalBytes, 2.0 * memoryBytes() / mostBytes);
     }
@@ -222,7 +222,7 @@ public final class Contents {
                 .toList();
     }
 
-    /** Returns the newest refusal. */
+    /** Returns the newest {@code Refusal}. */
     Optional<Refusal> refusal() {
         return refusal;
     }

@@ -42,7 +42,7 @@ final class Coverage {
     /** A recording ends once it has more partitions of deleted topics than this, and more than of others. */
     private static final int MOST_DELETED = 1_000;
 
-    /** Bounds what one record of the source can add. */
+    /** Bounds the partitions that one source record can add. */
     private static final int MOST_PARTITIONS = 500_000;
 
     private final StartScope selected;
@@ -53,7 +53,7 @@ final class Coverage {
     private final Map<String, Integer> counts = new HashMap<>();
     private final Map<String, Absence> absent = new HashMap<>();
 
-    /** By topic, the {@link System#nanoTime} since which the source has denied its existence. */
+    /** By topic, the {@link System#nanoTime} since which the source has reported it as unknown. */
     private final Map<String, Long> denied = new HashMap<>();
 
     private final Set<TopicPartition> led = new HashSet<>();
@@ -121,7 +121,7 @@ final class Coverage {
         }
     }
 
-    /** Adds no topic from now on. One that other patterns select can be older than the recording, which lacks its past. */
+    /** Adds no topic from now on. A topic that other patterns select can be older than the recording, which lacks its history. */
     void freeze() {
         frozen = true;
     }
@@ -228,12 +228,12 @@ final class Coverage {
         return Map.copyOf(absent);
     }
 
-    /** Returns the number of a partition that has its name on the destination, or {@link #NONE}. */
+    /** Returns the number of a partition given by its name on the destination, or {@link #NONE}. */
     int ofLocal(TopicPartition partition) {
         return numbers.getOrDefault(partition, NONE);
     }
 
-    /** Returns the number of a partition that has its name on the source, or {@link #NONE}. It is added if the mirror selects it. */
+    /** Returns the number of a partition given by its name on the source, or {@link #NONE}. It is added if the mirror selects it. */
     int ofSource(TopicPartition partition) {
         String topic = names.local(partition.topic()).orElse(null);
         if (topic == null || partition.partition() < 0) {

@@ -10,11 +10,11 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A consistent failover as it is stored in the journal before any log changes. A successor continues from it, because truncation
- * destroys what it was planned from. Immutable. Component names are those of the stored JSON.
+ * A consistent failover as it is stored in the journal before any log changes. A successor continues from it, because truncation destroys
+ * the data that the plan was based on. Immutable. Component names are those of the stored JSON.
  *
  * @param topics by name
- * @param offsets all that the mirror's groups have in these topics afterwards
+ * @param offsets all offsets that the mirror's groups have in these topics afterwards
  * @param groups that use these topics on the source
  * @param localGroups that only the destination has; their offsets stay
  * @param expiresMs wall clock; unless the failover has started by then, it is planned again
@@ -43,7 +43,7 @@ public record Decision(
         return topic != null && topic.rewind().partitions().containsKey(partition.partition());
     }
 
-    /** Returns the same for the other topics. */
+    /** Returns this decision without the given topics. */
     public Decision without(List<String> names) {
         Map<String, Topic> others = new HashMap<>(topics);
         names.forEach(others::remove);
@@ -53,7 +53,7 @@ public record Decision(
         return new Decision(others, kept, groups, localGroups, point, expiresMs);
     }
 
-    /** Returns the same with its effect on groups, as in {@link RecoveryPoint#changing}. */
+    /** Returns this decision with its effect on groups, as in {@link RecoveryPoint#changing}. */
     public Decision changing(long changedOffsets, List<String> notCovered) {
         return new Decision(
                 topics, offsets, groups, localGroups, point.changing(changedOffsets, notCovered), expiresMs);

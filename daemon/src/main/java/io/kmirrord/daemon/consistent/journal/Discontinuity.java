@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent.journal;
 
-/** A recording cannot continue, because it would lack or misstate something. The next one starts at the source's present. */
+/** A recording cannot continue, because it would lack or misstate something. The next one starts at the source's current position. */
 final class Discontinuity extends RuntimeException {
     private static final long serialVersionUID = 1;
 

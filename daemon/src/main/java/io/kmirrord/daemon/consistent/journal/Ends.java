@@ -31,7 +31,7 @@ final class Ends {
     private @Nullable Set<Long> inherited;
 
     private static final class Track {
-        /** The highest end offset so far, and that of the round before. */
+        /** The highest end offset so far, and that of the previous round. */
         long last;
 
         long before;
@@ -105,7 +105,7 @@ final class Ends {
         }
     }
 
-    /** A broker that does not know that it lost the leadership reports old ends, by which a partition would seem replicated. */
+    /** A broker that does not know that it lost the leadership reports stale end offsets, which would make a partition seem replicated. */
     private static long current(Track track, TopicPartition partition, long reported, long nowNanos) {
         track.before = track.last;
         if (reported == Round.UNKNOWN || reported >= Math.max(track.least, track.last)) {

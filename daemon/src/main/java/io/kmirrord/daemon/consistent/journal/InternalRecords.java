@@ -44,7 +44,7 @@ public final class InternalRecords {
         OTHER
     }
 
-    /** @param version the transaction version that the producer uses; 0 if the record does not say */
+    /** @param version the transaction version that the producer uses; 0 if the record does not specify it */
     record TransactionState(
             String id, Status status, long producerId, short epoch, int version, List<TopicPartition> partitions) {}
 
@@ -87,7 +87,7 @@ public final class InternalRecords {
     }
 
     /**
-     * Returns whose offset a record holds; empty for the many other known kinds of record that a group coordinator writes.
+     * Returns the group and partition of an offset record; empty for the many other known kinds of record that a group coordinator writes.
      *
      * @param transactional only offsets are written in transactions, so any other kind is an unknown format of them
      */

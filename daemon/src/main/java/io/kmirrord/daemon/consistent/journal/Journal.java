@@ -72,8 +72,8 @@ public final class Journal {
     private static final int ADMIN_TIMEOUT_MS = 5_000;
 
     /**
-     * Only the coordinator deletes records: the journal must outlast a silent source for as long as the operator takes to
-     * decide. One replica is enough, as for the state topic. The size limit is for a daemon that is not allowed to delete.
+     * Only the coordinator deletes records: the journal must outlast a source outage for as long as the operator takes to decide. One
+     * replica is enough, as for the state topic. The size limit is for a daemon that is not allowed to delete.
      */
     private static final Map<String, String> CONFIGS = Map.of(
             TopicConfig.CLEANUP_POLICY_CONFIG,
@@ -97,7 +97,7 @@ public final class Journal {
     private final StateTopicConfig config;
     private final Admin admin;
 
-    /** Counts as an entry, so that a journal that can be read but not written does not hide it. */
+    /** Counts as a journal entry, so that a journal that can be read but not written does not hide it. */
     private volatile Optional<Refusal> unstored = Optional.empty();
 
     /** Confined to the caller of {@link #read}, like {@link #topicId} and {@link #position}. */
@@ -170,7 +170,7 @@ public final class Journal {
                 "topic " + partition.topic() + " cannot be " + what + ": " + Problems.text(reason) + remedy, reason);
     }
 
-    /** Reads on to the end, always on the same thread. A journal that does not exist is empty. */
+    /** Continues reading to the end, always on the same thread. A journal that does not exist is empty. */
     public Contents read(WireClient destination) {
         ClusterMetadata metadata = metadata(destination);
         ClusterMetadata.Topic topic = metadata.topic(partition.topic());
@@ -214,7 +214,7 @@ public final class Journal {
     /** Returns the rounds of consecutive spans. */
     public List<Round> rounds(WireClient destination, List<Span> spans) {
         Contents.Loader loader = new Contents.Loader(spans);
-        // The index has reported what is damaged.
+        // The index has reported the damaged records.
         scan(
                 destination,
                 metadata(destination),

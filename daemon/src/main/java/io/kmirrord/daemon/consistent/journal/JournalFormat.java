@@ -27,12 +27,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The records of a journal. An entry is the JSON of a {@link Round}, a {@link Decision} or a {@link Refusal}, split over records with
- * the key {@code VERSION/KIND/WRITER/NUMBER/PART/PARTS}. Each writer numbers its rounds without gaps, so that a lost
- * record, or a former coordinator that still writes, does no harm.
+ * The records of a journal. An entry is the JSON of a {@link Round}, a {@link Decision} or a {@link Refusal}, split over records with the
+ * key {@code VERSION/KIND/WRITER/NUMBER/PART/PARTS}. Each writer numbers its rounds without gaps, so that a lost record, or a former
+ * coordinator that still writes, does no harm.
  *
- * <p>The kind is {@code base-2}, {@code round-2}, {@code decision} or {@code refusal}. Release 0.2.0 wrote {@code base} and
- * {@code round}. It skips a kind with a hyphen, as it must: it would take an unknown end offset for a replicated one.
+ * <p>The kind is {@code base-2}, {@code round-2}, {@code decision} or {@code refusal}. Release 0.2.0 wrote {@code base} and {@code round}.
+ * It skips a kind with a hyphen, as it must: it would mistake an unknown end offset for a replicated one.
  */
 final class JournalFormat {
     private static final int VERSION = 1;
@@ -115,7 +115,7 @@ final class JournalFormat {
      * @param offset of its first record in the journal, and {@code end} after its last
      */
     record Entry(Kind kind, Round.EntryId id, long offset, long end, List<byte[]> parts) {
-        /** The memory of an entry beside its JSON. */
+        /** The memory of an entry in addition to its JSON. */
         static final int OVERHEAD_BYTES = 200;
 
         long bytes() {
@@ -124,7 +124,7 @@ final class JournalFormat {
         }
     }
 
-    /** Assembles entries from records, in bounded memory. What is malformed is skipped like a lost record. Confined to one thread. */
+    /** Assembles entries from records, in bounded memory. A malformed record is skipped like a lost record. Confined to one thread. */
     static final class Reader {
         private final long mostBytes;
 
@@ -184,7 +184,7 @@ final class JournalFormat {
             return Optional.empty();
         }
 
-        /** Counts something that no daemon wrote. */
+        /** Counts a record or entry that no daemon wrote. */
         void skip(String what) {
             firstSkipped = skipped++ == 0 ? Printable.shortLine(what) : firstSkipped;
         }

@@ -17,14 +17,14 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Looks offsets up at each leader separately, so that a leader which does not respond delays the partitions of the others only
- * once. Confined to one thread.
+ * Looks up offsets at each leader separately, so that a leader which does not respond delays the partitions of the others only once.
+ * Confined to one thread.
  */
 public final class LeaderOffsets {
     private final WireClient client;
     private final OffsetSpec spec;
 
-    /** The requests that were not answered in time. They are not repeated while they are in flight. */
+    /** The requests that got no response in time. They are not repeated while they are in flight. */
     private final Map<Set<TopicPartition>, CompletableFuture<?>> overdue = new HashMap<>();
 
     public LeaderOffsets(WireClient client, OffsetSpec spec) {
@@ -53,7 +53,7 @@ public final class LeaderOffsets {
         private final Map<Set<TopicPartition>, CompletableFuture<Map<TopicPartition, ListedOffset>>> responses =
                 new HashMap<>();
 
-        /** Waits for at most a time, and returns the offsets that the leaders have reported by then. */
+        /** Waits up to the given time, and returns the offsets that the leaders have reported by then. */
         public Map<TopicPartition, Long> within(Duration time) {
             await(() -> CompletableFuture.allOf(responses.values().toArray(CompletableFuture<?>[]::new))
                     .handle((all, problem) -> true)

@@ -58,7 +58,7 @@ public final class LogScanner implements AutoCloseable {
         long position;
         long sent = -1;
 
-        /** As last reported: a fetch session leaves out what has not changed. */
+        /** As last reported: a fetch session omits unchanged partitions. */
         long highWatermark = -1;
 
         long target;
@@ -107,7 +107,7 @@ public final class LogScanner implements AutoCloseable {
         }
     }
 
-    /** Looks offsets up. The result fails unless it has all of them. Does not block. */
+    /** Looks up offsets. The result fails unless it has all of them. Does not block. */
     public static CompletableFuture<Map<TopicPartition, Long>> offsets(
             String cluster, WireClient client, Collection<TopicPartition> partitions, OffsetSpec spec) {
         Map<TopicPartition, OffsetSpec> specs = new HashMap<>();
@@ -131,7 +131,7 @@ public final class LogScanner implements AutoCloseable {
                         : ""));
     }
 
-    /** Returns whether nothing is missing between an offset and the end of the batch that was read there. */
+    /** Returns whether nothing is missing between an offset and the end of the batch that was read at that offset. */
     public static boolean isComplete(long expected, RecordBatch batch) {
         return batch.baseOffset() <= expected
                 && Objects.equals(batch.countOrNull(), (int) (batch.nextOffset() - batch.baseOffset()));
@@ -150,12 +150,12 @@ public final class LogScanner implements AutoCloseable {
         return BatchCheck.content(Unpooled.wrappedBuffer(bytes.flip()), MOST_BATCH_BYTES);
     }
 
-    /** Returns the next offset to read. During {@link #read}, that is the one before the batch at hand. */
+    /** Returns the next offset to read. During {@link #read}, that is the one before the current batch. */
     public long position(TopicPartition partition) {
         return Objects.requireNonNull(cursors.get(partition)).position;
     }
 
-    /** Ends the reading of a partition after the batch at hand. For the handler of {@link #read}. */
+    /** Ends the reading of a partition after the current batch. For the handler of {@link #read}. */
     public void finish(TopicPartition partition) {
         Objects.requireNonNull(cursors.get(partition)).finished = true;
     }

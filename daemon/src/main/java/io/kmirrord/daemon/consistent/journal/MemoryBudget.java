@@ -9,7 +9,7 @@ import java.util.Collection;
  * not use more anyway. Confined to one thread.
  */
 final class MemoryBudget {
-    /** Of a transaction, a commit or an offset, without its names and lists. */
+    /** The size of a transaction, a commit or an offset, without its names and lists. */
     static final int ENTRY_BYTES = 50;
 
     private final String content;

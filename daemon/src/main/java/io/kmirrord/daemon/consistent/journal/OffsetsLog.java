@@ -20,8 +20,8 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /**
- * Follows the group offsets in a source's offsets log. It decodes only the values that it needs, so that an unknown version of
- * others is no {@link UnreadableRecord}. Confined to one thread.
+ * Follows the group offsets in a source's offsets log. It decodes only the values that it needs, so that an unknown version of another
+ * value does not cause an {@link UnreadableRecord}. Confined to one thread.
  */
 final class OffsetsLog {
     private final Coverage coverage;
@@ -30,7 +30,7 @@ final class OffsetsLog {
     private final Map<Writer, Open> open = new HashMap<>();
     private List<Commit> commits = new ArrayList<>();
 
-    /** The offsets that have changed since the last {@link #watch}, and between the two before. */
+    /** The offsets that have changed since the last {@link #watch}, and between the two previous calls. */
     private Set<Offset.Key> changed = new HashSet<>();
 
     private Set<Offset.Key> changedBefore = Set.of();
@@ -44,7 +44,7 @@ final class OffsetsLog {
     private record Open(List<Offset> offsets, Set<String> outside) {}
 
     /**
-     * @param synced the mirror's groups. Of others only transactional commits are kept, which show what a transaction consumed
+     * @param synced the mirror's groups. For other groups only transactional commits are kept, which show what a transaction consumed
      * @param initial offsets at any moment after the position from which the log is read
      */
     OffsetsLog(Coverage coverage, Predicate<String> synced, List<Offset> initial) {
@@ -64,7 +64,7 @@ final class OffsetsLog {
         }
     }
 
-    /** Takes the next batch of a partition of the log. */
+    /** Processes the next batch of a partition of the log. */
     void take(int log, RecordBatch batch) {
         Writer writer = new Writer(log, batch.producerId());
         if (batch.isControlBatch()) {
@@ -169,7 +169,7 @@ final class OffsetsLog {
         changed = new HashSet<>();
     }
 
-    /** Returns an idle offset that is not as the source reported it before the last batch was read. */
+    /** Returns an idle offset that differs from the value that the source reported before the last batch was read. */
     Optional<Offset.Key> differing(List<Offset> reported) {
         Map<Offset.Key, Long> expected = new HashMap<>();
         reported.forEach(offset -> expected.put(offset.key(), offset.offset()));
@@ -182,7 +182,7 @@ final class OffsetsLog {
                 .findFirst();
     }
 
-    /** Returns what was committed since the last call. */
+    /** Returns the commits since the last call. */
     List<Commit> drain() {
         List<Commit> drained = commits;
         commits = new ArrayList<>();

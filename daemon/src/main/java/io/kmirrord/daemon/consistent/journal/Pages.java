@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Pages {
     private static final int BASES_PER_WINDOW = 4;
 
-    /** Between two bases that are only desirable. */
+    /** The minimum interval between two optional bases. */
     private static final Duration LEAST_DISTANCE = Duration.ofSeconds(1);
 
     final Recording recording;
@@ -41,7 +41,7 @@ final class Pages {
     private long roundMs;
     private boolean news;
 
-    /** Whether the last round has other ends than the one before it. */
+    /** Whether the last round has different end offsets from the one before it. */
     private boolean advanced;
 
     /** Blocks until the destination's groups are listed. */
@@ -79,7 +79,7 @@ final class Pages {
         return due;
     }
 
-    /** Takes the next round. The last one must have been flushed. */
+    /** Adds the next round. The last one must have been flushed. */
     void add(Round round, Duration window) {
         long nowNanos = System.nanoTime();
         roundMs = round.atMs();
@@ -149,7 +149,7 @@ final class Pages {
         unwritten = JournalFormat.records(writer, written++, round);
     }
 
-    /** Writes the last round unless that is done. After a failure, it is written again. */
+    /** Writes the last round unless it is already written. After a failure, it is written again. */
     void flush(Journal.Writer journal) {
         if (!unwritten.isEmpty()) {
             journal.write(unwritten);

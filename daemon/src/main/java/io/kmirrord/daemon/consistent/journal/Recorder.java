@@ -43,7 +43,7 @@ public final class Recorder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Recorder.class);
     private static final Duration ROUND = Duration.ofMillis(200);
 
-    /** Each round lists every partition, so rounds are rarer for many. */
+    /** Each round lists every partition, so rounds are less frequent with many partitions. */
     private static final Duration ROUND_PER_PARTITION = Duration.ofNanos(100_000);
 
     private static final Duration REFRESH = Duration.ofSeconds(1);
@@ -96,7 +96,7 @@ public final class Recorder implements AutoCloseable {
         return problem;
     }
 
-    /** Returns whether the {@link #problem} is an unreadable record, which the journal also reports as its refusal. */
+    /** Returns whether the {@link #problem} is an unreadable record, which the journal also reports as its {@code Refusal}. */
     public boolean isRefusing() {
         return problem.isPresent() && refusing;
     }
@@ -106,7 +106,7 @@ public final class Recorder implements AutoCloseable {
         return roundMs;
     }
 
-    /** Returns whether the journal has got something since the last call that should not wait for the next periodic search. */
+    /** Returns whether the journal has received an entry since the last call that should not wait for the next periodic search. */
     public boolean takeNews() {
         return news.getAndSet(false);
     }
@@ -263,7 +263,7 @@ public final class Recorder implements AutoCloseable {
         written.flush(writer);
         while (!closed) {
             long startNanos = System.nanoTime();
-            // The metadata requests also tell the client of new leaders.
+            // The metadata requests also update the client's leaders.
             boolean refresh = startNanos - refreshedNanos >= REFRESH.toNanos() && metadata.isDone();
             if (refresh) {
                 scope = scope().orElseThrow(() -> new NoAnswerException("no topic is replicated"));

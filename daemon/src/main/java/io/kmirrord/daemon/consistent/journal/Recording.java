@@ -36,12 +36,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes {@link Round}s from a source. It outlasts connections: what a failed round has read belongs to the next one. Confined to
+ * Takes {@link Round}s from a source. It outlasts connections: the data that a failed round has read belongs to the next one. Confined to
  * one thread; calls block. They fail with {@link NoAnswerException}, which ends the session, or with {@link Discontinuity} or
  * {@link UnreadableRecord}, which end the recording.
  */
 final class Recording {
-    /** For how long a round waits for a leader that is slower than those of the internal logs. */
+    /** How long a round waits for a leader that is slower than those of the internal logs. */
     private static final Duration LEADER_TIME = Duration.ofSeconds(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(Recording.class);
@@ -72,7 +72,7 @@ final class Recording {
         redaction = new Redaction(synced::means);
     }
 
-    /** Starts at the source's present. */
+    /** Starts at the source's current position. */
     static Recording starting(Scope scope, String series, SourceListing all, WireClient client, ClusterGroups groups) {
         GroupScope synced = new GroupScope(scope.settings().groups());
         Coverage coverage = Coverage.starting(scope, SourceTopics.of(all));
@@ -212,7 +212,7 @@ final class Recording {
             Map<TopicPartition, Long> found = requested.within(LEADER_TIME);
             starts.putAll(requestedStarts.within(found.size() == led.size() ? LEADER_TIME : Duration.ZERO));
             reported.ifPresent(this::compare);
-            // Nothing fails from here on, apart from the recording.
+            // From this point on, only the recording itself can fail.
             TransactionLog.Changes changes = logs.transactions.drain();
             List<Long> known = ends.next(changes, logs.offsets.open(), found, stable, System.nanoTime());
             List<Long> floors = coverage.partitions().stream()

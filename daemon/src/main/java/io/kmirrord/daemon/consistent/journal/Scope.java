@@ -23,8 +23,8 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * A mirror as a consistent failover sees it in the state topic. Immutable.
  *
- * @param topics all of the mirror, by name
- * @param states of their partitions in the present generation
+ * @param topics all topics of the mirror, by name
+ * @param states of their partitions in the current generation
  */
 public record Scope(
         RecordValue.Mirror definition,

@@ -57,7 +57,7 @@ final class SourceLogs {
         transactions = new TransactionLog(coverage, offsetPositions.size());
     }
 
-    /** Starts at the present. */
+    /** Starts at the source's current position. */
     static SourceLogs starting(WireClient client, ClusterGroups groups, Coverage coverage, GroupScope synced) {
         ClusterMetadata metadata = response(client.metadata(TopicSelection.names(TRANSACTIONS, OFFSETS)));
         List<TopicPartition> transactionLogs = partitions(metadata, TRANSACTIONS);
@@ -167,7 +167,7 @@ final class SourceLogs {
         return offsets;
     }
 
-    /** @throws Discontinuity if the source has other partitions of its internal logs than those that are read */
+    /** @throws Discontinuity if the source has internal log partitions other than those being read */
     void checkPartitions(ClusterMetadata metadata) {
         // A broker that has just started can lack a topic.
         if (partitions(metadata, OFFSETS).size() > offsetPositions.size()
@@ -183,7 +183,7 @@ final class SourceLogs {
                 new LogScanner(SOURCE, client, metadata, offsetPositions));
     }
 
-    /** The reading on one connection. After a failure, it must be closed. */
+    /** Reads the logs over one connection. After a failure, it must be closed. */
     final class Scanners implements AutoCloseable {
         private final LogScanner transactionScanner;
         private final LogScanner offsetScanner;

@@ -75,7 +75,7 @@ final class TransactionLog {
         return next;
     }
 
-    /** Takes the next batch of a partition of the log. */
+    /** Processes the next batch of a partition of the log. */
     void take(int log, RecordBatch batch) {
         if (batch.isControlBatch()) {
             return;
@@ -95,7 +95,7 @@ final class TransactionLog {
                 pendingBytes.remove(MemoryBudget.of(open));
                 completed.add(new Completion(open.number(), record.timestamp()));
             } else if (state.status() != Status.PREPARE_COMMIT || state.epoch() != open.epoch()) {
-                // The coordinator took its write for failed, although the record reached the log.
+                // The coordinator considered its write failed, although the record reached the log.
                 throw new Discontinuity("the source revoked the commit of "
                         + (open.partitions().isEmpty()
                                 ? "producer " + open.producerId()
@@ -140,7 +140,7 @@ final class TransactionLog {
         }
     }
 
-    /** Returns what was taken since the last call. */
+    /** Returns the changes since the last call. */
     Changes drain() {
         Changes changes = new Changes(prepared, completed, unknown);
         unknown = new HashSet<>();

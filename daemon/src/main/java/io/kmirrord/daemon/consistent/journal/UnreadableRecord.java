@@ -16,7 +16,7 @@ public final class UnreadableRecord extends RuntimeException {
                 cause);
     }
 
-    /** Returns which record it is, why it cannot be decoded, and what to do. */
+    /** Returns which record it is, why it cannot be decoded, and the remedy. */
     public String reason() {
         return String.valueOf(getMessage());
     }

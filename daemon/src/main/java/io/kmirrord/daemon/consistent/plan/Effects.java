@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The writes and offset commits of the transactions after an anchor, in the partitions of a failover. Immutable.
  *
- * @param producers ids of those that write to these partitions or commit offsets in them
+ * @param producers ids of the producers that write to these partitions or commit offsets in them
  * @param transactions of these producers, unless completed at the anchor
  * @param writes from the anchor on
- * @param commits all of the history, in order
+ * @param commits all commits of the history, in order
  */
 record Effects(Set<Long> producers, List<Decided> transactions, List<Write> writes, List<Consumed> commits) {
     /** Committed records in a destination partition. Their transaction is null if it is newer than the history. */
@@ -77,7 +77,7 @@ record Effects(Set<Long> producers, List<Decided> transactions, List<Write> writ
         for (Map.Entry<Integer, Tail> tail : tails.entrySet()) {
             int partition = tail.getKey();
             if (tail.getValue().isEmpty() && !tail.getValue().gap()) {
-                // Whatever its transactions wrote has expired, or is not replicated yet.
+                // The records of its transactions have expired, or are not replicated yet.
                 continue;
             }
             List<Tail.Committed> committed = tail.getValue().commits().stream()

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Chooses the group offsets of a plan, and checks that the destination has the records from there on. For one plan. */
+/** Chooses the group offsets of a plan, and checks that the destination has the records from those offsets on. For one plan. */
 final class GroupPositions {
     private final Planner planner;
     private final Effects effects;

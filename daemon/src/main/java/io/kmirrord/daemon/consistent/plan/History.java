@@ -17,7 +17,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Consecutive rounds of one recording, numbered from 0. Immutable. */
 public final class History {
-    /** The round of something that the history does not contain. */
+    /** The round of an event that the history does not contain. */
     static final int NEVER = Integer.MAX_VALUE;
 
     private final List<Round> rounds;

@@ -50,7 +50,7 @@ public final class Links {
         }
     }
 
-    /** Takes note of a round at an offset of the journal. */
+    /** Records a round at an offset of the journal. */
     public void add(Round round, List<TopicPartition> partitions, long offset) {
         List<Round.Transaction> pending =
                 round.base() == null ? List.of() : round.base().pending();

@@ -55,10 +55,10 @@ record Matching(String log, int anchor, IntToLongFunction ends, int replicated, 
     }
 
     /**
-     * Matches.
+     * Matches markers to transactions.
      *
      * @param listing the transactions that list this log and were not completed at the anchor, in order
-     * @param markers all from the anchor on, in order
+     * @param markers all markers from the anchor on, in order
      * @return for each marker its transaction, or null if that is newer than the history
      */
     List<@Nullable Decided> match(List<Decided> listing, List<Marker> markers) throws NoRecoveryPoint {
@@ -99,9 +99,8 @@ record Matching(String log, int anchor, IntToLongFunction ends, int replicated, 
                 .filter(choice -> choice.isPunctual() || choice.isSteady())
                 .toList();
         List<Choice> punctual = fitting.stream().filter(Choice::isPunctual).toList();
-        // At anchor 0 all evidence is in. It either measures the difference between the clocks, or the producer commits
-        // so
-        // regularly that only their agreement can decide.
+        // At anchor 0 all evidence is available. It either measures the difference between the clocks, or the producer
+        // commits so regularly that only their agreement can decide.
         if (fitting.size() == 1 && (anchor == 0 || !punctual.isEmpty())) {
             return fitting.get(0).first();
         }
@@ -126,7 +125,7 @@ record Matching(String log, int anchor, IntToLongFunction ends, int replicated, 
                 true);
     }
 
-    /** Assigns the markers to the transactions from one on; empty if the rounds exclude that. */
+    /** Assigns the markers to the transactions starting at {@code first}; empty if the rounds exclude that. */
     private Optional<Choice> choice(int first, List<Decided> transactions, List<Marker> markers) {
         int next = first + markers.size();
         if (next < transactions.size() && transactions.get(next).completed() <= replicated) {

@@ -12,9 +12,9 @@ import java.util.function.IntToLongFunction;
 /**
  * The declared orders of a failover's partitions. Immutable.
  *
- * <p>A round reads its end offsets at different moments, but all before those of the next round. So whatever was acknowledged
- * before a record below the ends of round r lies below the ends of round r + 1, and is prepared in that round at the latest. A stage
- * may therefore keep one round less than all earlier stages keep completely.
+ * <p>A round reads its end offsets at different moments, but all before those of the next round. So whatever was acknowledged before a
+ * record below the ends of round r is below the ends of round r + 1, and is prepared in that round at the latest. A stage may therefore
+ * keep one round less than all earlier stages keep completely.
  *
  * @param orders for each, the stage by partition, counted from 0
  * @param later by partition, evidence from after the history, so that a partition which lags far holds back only later stages
@@ -31,7 +31,7 @@ public record Ordering(List<Map<Integer, Integer>> orders, Map<Integer, Later> l
     }
 
     /**
-     * Returns what each order permits.
+     * Returns the limits of each order.
      *
      * @param ends where the failover ends each partition
      */

@@ -33,7 +33,7 @@ public record PlainRecords(List<Run> runs, long laterMs, boolean compactedLater)
                 .map(run -> run.from() < bound ? new End(bound, run.epoch()) : new End(run.from(), run.epochBefore()));
     }
 
-    /** Collects them in the order of the log. Not thread-safe. */
+    /** Collects the offsets in log order. Not thread-safe. */
     public static final class Builder {
         private final List<Run> runs = new ArrayList<>();
         private long oldestMs = Long.MAX_VALUE;
@@ -51,7 +51,7 @@ public record PlainRecords(List<Run> runs, long laterMs, boolean compactedLater)
         }
 
         /**
-         * Takes note of a batch beyond the history.
+         * Records a batch beyond the history.
          *
          * @param atMs its timestamp; negative if it has none
          * @param compacted whether offsets are missing in it or just before it

@@ -45,7 +45,7 @@ public final class PointSearch {
     private final Set<String> outputs;
     private final Set<String> transactional;
 
-    /** By partition, the first hole that the last attempt has met. */
+    /** By partition, the first hole that the last attempt encountered. */
     private final Map<Integer, Long> holes = new HashMap<>();
 
     /**
@@ -139,7 +139,7 @@ public final class PointSearch {
         Map<Integer, Long> usable = new HashMap<>();
         Optional<RecoveryProblem> reason = Optional.empty();
         int span = replicated(set.topics(), usable, newest());
-        // A set that lags is old for that reason, whatever else its first attempts meet.
+        // A set that lags is old for that reason, regardless of other problems in its first attempts.
         Optional<RecoveryProblem> lags =
                 span >= 0 && isOld(spans.get(span).atMs()) ? Optional.of(lag(set.topics(), span)) : Optional.empty();
         for (int attempt = 0; span >= 0; attempt++) {

@@ -15,15 +15,14 @@ import org.jspecify.annotations.Nullable;
  *   <li>It reads the source's offsets log to its end, and the {@code ends}.
  * </ol>
  *
- * <p>So a transaction that is completed in a round has all its markers below that round's ends, and one that has a marker below
- * them is prepared in the next round at the latest. Partitions are numbered through the topics of the {@link Base}, in order.
- * A partition that a later base adds did not exist before, so its offsets in earlier rounds are 0.
- * Immutable. Component names are those of the stored JSON.
+ * <p>So a transaction that is completed in a round has all its markers below that round's ends, and one that has a marker below them is
+ * prepared in the next round at the latest. Partitions are numbered through the topics of the {@link Base}, in order. A partition that a
+ * later base adds did not exist before, so its offsets in earlier rounds are 0. Immutable. Component names are those of the stored JSON.
  *
- * @param atMs the daemon's wall clock, which gives ages but is no evidence
+ * @param atMs the daemon's wall clock, which gives ages but is not evidence
  * @param floors by partition, the lower of the source's last stable offset and the destination's high watermark
  * @param ends by partition, the source's high watermark, or {@link #UNKNOWN}
- * @param base what a reader needs to start at this round; null for most rounds
+ * @param base the state that a reader needs to start at this round; null for most rounds
  */
 public record Round(
         long atMs,
@@ -33,7 +32,7 @@ public record Round(
         List<Commit> commits,
         List<Long> ends,
         @Nullable Base base) {
-    /** An end offset that was not established. Such a round is no evidence for the partition. */
+    /** An end offset that was not established. Such a round is not evidence for the partition. */
     public static final long UNKNOWN = -1;
 
     public Round {
@@ -53,7 +52,7 @@ public record Round(
      * @param ownEpoch no other transaction has this producer id and epoch, as with transaction version 2
      * @param atMs by the clock of its coordinator
      * @param offsetLogs its partitions of the offsets log
-     * @param outside its topics that the mirror does not replicate; none if its producer has not used the mirror's
+     * @param outside its topics that the mirror does not replicate; none if its producer has not used the mirror's topics
      * @param name the transactional id; null if its producer has not used the mirror's topics, and in earlier releases
      */
     public record Transaction(
@@ -87,7 +86,7 @@ public record Round(
             this(number, id, producerId, epoch, ownEpoch, atMs, partitions, offsetLogs, outside, null);
         }
 
-        /** Returns what messages call it. */
+        /** Returns its name for messages. */
         public String label() {
             return name == null ? id : name;
         }
@@ -212,7 +211,7 @@ public record Round(
         }
     }
 
-    /** Returns the same with a base. */
+    /** Returns this round with a base. */
     public Round with(Base added) {
         return new Round(atMs, floors, prepared, completed, commits, ends, added);
     }

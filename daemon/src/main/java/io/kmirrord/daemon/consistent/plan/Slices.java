@@ -68,7 +68,7 @@ final class Slices {
      * @param ordered whether the log may end at {@link Ordering.Later#before}, which needs every offset from that base's floor on
      */
     long unwrittenUntil(Slice slice, int partition, boolean ordered) {
-        // A marker can precede the round that reads its transaction by one round, so the newest base is no bound.
+        // A marker can precede the round that reads its transaction by one round, so the newest base is not a bound.
         int bound = spans.size() - 2;
         if (bound <= slice.last()) {
             return 0;

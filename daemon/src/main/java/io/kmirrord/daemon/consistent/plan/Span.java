@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A base and the rounds up to the next one. It keeps only what selects the rounds that a plan must read, so a journal can be much
+ * A base and the rounds up to the next one. It keeps only the data that selects the rounds that a plan must read, so a journal can be much
  * larger than the memory. Confined to one thread.
  */
 public final class Span {

@@ -32,8 +32,8 @@ final class Survivors {
     Survivors(int anchor, int replicated, Effects effects, Planner planner) {
         this.anchor = anchor;
         this.effects = effects;
-        // Whatever precedes a transaction that was prepared before the round is prepared in that round at the latest,
-        // so it is known. The order by time then also covers inputs that no group offset names.
+        // Everything that precedes a transaction that was prepared before the round is prepared in that round at the
+        // latest, so it is known. The order by time then also covers inputs that no group offset names.
         long pointMs = effects.transactions().stream()
                 .filter(one -> !isWhole(one, replicated))
                 .mapToLong(Decided::preparedMs)
@@ -79,7 +79,7 @@ final class Survivors {
         return Collections.unmodifiableMap(orderedEnds);
     }
 
-    /** Returns what the orders permit with these survivors. */
+    /** Returns the limits of the orders, given these survivors. */
     List<Ordering.Limits> limits() {
         return limits;
     }

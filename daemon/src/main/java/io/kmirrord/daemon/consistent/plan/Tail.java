@@ -36,14 +36,14 @@ public record Tail(
     /**
      * The part of a log to read.
      *
-     * @param needed every offset from {@code from} up to this one is evidence; a later one that is missing is no gap
-     * @param moreMs for how long after {@code needed} COMMIT markers are examined, by their timestamps
+     * @param needed every offset from {@code from} up to this one is evidence; a later one that is missing is not a gap
+     * @param moreMs how long after {@code needed} COMMIT markers are examined, by their timestamps
      * @param skipTo the journal shows that the log has no COMMIT marker from {@code needed} up to this offset
      * @param ordered whether the partition is part of an {@link Ordering}
      */
     public record Range(long from, long needed, long moreMs, long skipTo, boolean ordered) {}
 
-    /** Returns the same as if nothing were missing from an offset on. */
+    /** Returns this tail as if nothing were missing from an offset on. */
     Tail completeFrom(long offset) {
         return new Tail(logStart, offset, false, end, endEpoch, commits, -1, highWatermark, plain);
     }

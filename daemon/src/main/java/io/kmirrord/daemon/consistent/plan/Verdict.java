@@ -33,9 +33,9 @@ public sealed interface Verdict {
             implements Verdict {}
 
     /**
-     * The sets have none.
+     * The sets have no recovery point.
      *
-     * @param undecided the search could not tell, so the evidence for an earlier point must be kept
+     * @param undecided the search was inconclusive, so the evidence for an earlier point must be kept
      */
     record Blocked(List<Links.TopicSet> sets, RecoveryProblem problem, boolean undecided) implements Verdict {
         public String reason() {
@@ -43,8 +43,8 @@ public sealed interface Verdict {
         }
 
         /**
-         * Joins the verdicts of one set. The newest recording shows why it has no recent point, and the next other reason why
-         * it has no old point either. An undecided search takes precedence over the newer ones.
+         * Joins the verdicts of one set. The newest recording shows why it has no recent point, and the next different reason shows why it
+         * has no old point either. An undecided search takes precedence over the newer ones.
          *
          * @param newestFirst one verdict per recording; not empty
          */

@@ -91,7 +91,7 @@ class JournalFormatTest {
     }
 
     @Test
-    void theNewestRefusalOutlastsLaterRecordingsAndTheMemoryLimit() {
+    void theNewestRefusalEntrySurvivesLaterRecordingsAndTheMemoryLimit() {
         journal = new StoredEntries(500);
         write(FIRST, 0, true);
         assertThat(journal.contents.refusal()).isEmpty();
@@ -254,7 +254,7 @@ class JournalFormatTest {
     }
 
     @Test
-    void aDamagedRefusalStillRefusesAndALongOneIsShortened() {
+    void aDamagedRefusalEntryStillAppliesAndALongOneIsShortened() {
         take("1/refusal/" + FIRST + "/0/0/1", "{}".getBytes(UTF_8));
         assertThat(journal.contents.refusal()).isPresent();
         JournalFormat.records(new JournalFormat.Refusal("x".repeat(100_000))).forEach(this::take);

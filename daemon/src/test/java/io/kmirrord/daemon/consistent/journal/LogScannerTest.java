@@ -86,7 +86,7 @@ final class LogScannerTest {
     }
 
     @Test
-    void aBatchThatIsNeverCompleteEndsTheReading() {
+    void aBatchThatIsNeverCompleteEndsTheScan() {
         assertThatThrownBy(() -> scan(batch.limit(batch.limit() - 1), 5)).isInstanceOf(NoAnswerException.class);
         assertThat(read).isEmpty();
     }

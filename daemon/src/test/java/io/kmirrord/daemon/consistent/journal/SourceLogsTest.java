@@ -260,7 +260,7 @@ class SourceLogsTest {
     }
 
     @Test
-    void ofPlainCommitsOnlyChangesOfSyncedGroupsAreRecorded() {
+    void onlyPlainCommitsThatChangeSyncedGroupsAreRecorded() {
         offsets.take(0, plain(offset(1, 4, "g", A1, 5), offset(1, 4, "unsynced", A1, 8), offset(1, 4, "g", OTHER, 9)));
         assertThat(offsets.drain()).isEmpty();
         offsets.take(0, plain(offset(1, 4, "g", A1, -1)));

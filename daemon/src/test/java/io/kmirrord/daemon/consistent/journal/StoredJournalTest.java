@@ -14,7 +14,7 @@ import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The journal that a released daemon recorded opens whole. */
+/** A journal that a released daemon recorded can be read completely. */
 final class StoredJournalTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 

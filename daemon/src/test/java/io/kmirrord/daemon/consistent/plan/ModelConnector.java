@@ -5,7 +5,7 @@ import io.kmirrord.daemon.consistent.plan.Scenario.Trait;
 import io.kmirrord.daemon.consistent.plan.SourceLog.Kind;
 import java.util.List;
 
-/** A source connector without transactions. It sends a schema, a record and its offset, each once the one before is acknowledged. */
+/** A source connector without transactions. It sends a schema, a record and its offset, each once the previous one is acknowledged. */
 record ModelConnector(ModelSource source, List<Integer> offsets) {
     void poll() {
         Timeline time = source.time;

@@ -196,7 +196,7 @@ final class ModelRecorder {
                 || !round.commits().isEmpty();
     }
 
-    /** Gives up what is older than both the window and the newest recovery points. */
+    /** Discards the rounds that are older than both the window and the newest recovery points. */
     private void trim() {
         int first = journal.size() - 1;
         while (first > 0

@@ -139,7 +139,7 @@ final class ModelSource {
         time.after(time.between(1, scenario.has(Trait.SPARSE) ? 6_000 : 400), () -> consumePlain(partition));
     }
 
-    /** Compacts the compacted topics, and purges the repartition topic up to what its consumers were told is committed. */
+    /** Compacts the compacted topics, and purges the repartition topic up to the commits that were acknowledged to its consumers. */
     private void clean() {
         double delay = scenario.has(Trait.GAPS) ? 0 : 4_000;
         for (int partition : compacted) {

@@ -84,7 +84,7 @@ final class ModelTask {
         }
     }
 
-    /** Polls immediately before the commit, so that dependent transactions are closer in time than the clocks agree. */
+    /** Polls immediately before the commit, so that dependent transactions are closer in time than the clock skew. */
     private void finish(ModelTransaction transaction) {
         transaction.reads.addAll(poll());
         List<Offset> offsets = transaction.reads.stream()

@@ -19,7 +19,7 @@ final class ModelTransaction {
     }
 
     final int number;
-    /** Names the task and its group. Each transaction of a task depends on the one before, whatever its producer. */
+    /** Names the task and its group. Each transaction of a task depends on the previous one, regardless of its producer. */
     final String task;
     /** With the epoch of the markers. */
     final Producer producer;

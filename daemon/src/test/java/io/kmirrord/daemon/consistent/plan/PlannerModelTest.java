@@ -87,7 +87,7 @@ class PlannerModelTest {
 
     @ParameterizedTest
     @MethodSource("healthy")
-    void healthyFailoversAreConsistentAndRarelyRefused(Scenario scenario) {
+    void healthyFailoversAreConsistentAndRarelyRejected(Scenario scenario) {
         Tally tally = play(scenario);
 
         assertThat(tally.wrong).isEmpty();
@@ -97,7 +97,7 @@ class PlannerModelTest {
 
     @ParameterizedTest
     @MethodSource("degraded")
-    void degradedFailoversAreConsistentOrRefused(Scenario scenario) {
+    void degradedFailoversAreConsistentOrRejected(Scenario scenario) {
         Tally tally = play(scenario);
 
         assertThat(tally.wrong).isEmpty();
@@ -163,7 +163,7 @@ class PlannerModelTest {
     }
 
     @Test
-    void truncatingWhatAStuckJournalLacksNeedsAConfirmation() throws NoRecoveryPoint {
+    void truncatingRecordsBeyondAStuckJournalNeedsAConfirmation() throws NoRecoveryPoint {
         ModelMirror mirror = new ModelMirror(new Scenario("stuck", 0, 5, ORDER, NO_TRANSACTIONS, STUCK), FIRST_SEED);
         mirror.time.runUntil(ModelMirror.DURATION_MS + 2 * Scenario.WINDOW_MS);
 
@@ -211,13 +211,13 @@ class PlannerModelTest {
 
     private static final class Tally {
         final List<String> wrong = new ArrayList<>();
-        /** The first example of each kind of refusal. */
+        /** The first example of each kind of rejection. */
         final Map<String, String> refusals = new TreeMap<>();
 
         final List<Long> lossMs = new ArrayList<>();
         final List<Long> reportedMs = new ArrayList<>();
         final List<Long> unconfirmedLossMs = new ArrayList<>();
-        /** The refusals after the coordinator had found a point. */
+        /** The rejections after the coordinator had found a point. */
         final List<String> lostPoints = new ArrayList<>();
 
         int refused;

@@ -56,13 +56,13 @@ class PlannerTest {
     }
 
     @Test
-    void aJournalOfOneRoundIsRefused() {
+    void aJournalOfOneRoundIsRejected() {
         assertThatThrownBy(() -> example.history(1).replicated(Map.of(A, 0L)))
                 .hasMessage("the journal has only just started");
     }
 
     @Test
-    void aPartitionThatEndsBeforeTheJournalIsRefused() {
+    void aPartitionThatEndsBeforeTheJournalIsRejected() {
         List<Long> five = List.of(5L, 5L, 5L);
         Round round = new Round(
                 0,
@@ -79,7 +79,7 @@ class PlannerTest {
     }
 
     @Test
-    void tailsThatReachNoAnchorAreRefused() {
+    void tailsThatReachNoAnchorAreRejected() {
         example.append(A);
         example.round();
         example.readFrom.put(A, 1L);
@@ -100,7 +100,7 @@ class PlannerTest {
     }
 
     @Test
-    void aGapIsRefusedUntilAnAnchorFollowsIt() throws NoRecoveryPoint {
+    void aGapIsRejectedUntilAnAnchorFollowsIt() throws NoRecoveryPoint {
         example.append(REPARTITION);
         example.rounds(2);
         example.gaps.put(REPARTITION, 1L);
@@ -122,7 +122,7 @@ class PlannerTest {
     }
 
     @Test
-    void anOffsetThatMovesBackToDeletedRecordsIsRefused() {
+    void anOffsetThatMovesBackToDeletedRecordsIsRejected() {
         example.version2(1, 100).consume(A, 0).commit();
         undoTheConsumerOfADeletedRecord();
 
@@ -200,7 +200,7 @@ class PlannerTest {
     }
 
     @Test
-    void aPurgeByAnApplicationThatIsNewerThanTheJournalIsRefused() {
+    void aPurgeByAnApplicationThatIsNewerThanTheJournalIsRejected() {
         example.append(Example.REPARTITION);
         example.rounds(4);
         example.logStarts.put(Example.REPARTITION, 1L);

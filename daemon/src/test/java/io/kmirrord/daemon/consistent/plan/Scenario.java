@@ -27,7 +27,7 @@ record Scenario(String name, double version1, int clocksApartMs, Set<Trait> trai
         ELECTIONS,
         /** Destination partitions lag by up to seconds. */
         LAG,
-        /** One destination partition, or all of them, stop for up to more than the window. */
+        /** One destination partition, or all of them, stop for a time that can exceed the window. */
         PAUSE,
         /** One destination partition stops permanently. */
         CUT,

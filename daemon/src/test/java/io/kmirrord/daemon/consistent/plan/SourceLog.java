@@ -40,7 +40,7 @@ final class SourceLog {
 
     int start;
     int highWatermark;
-    /** Of the leader's clock from true time. */
+    /** The offset of the leader's clock from true time. */
     double clockOffset;
 
     private final Timeline time;

@@ -51,7 +51,7 @@ final class Timeline {
         return random.nextDouble() < probability;
     }
 
-    /** Returns an action that runs another when it is itself run for the last of several times. */
+    /** Returns an action that runs the given one on the last of {@code count} calls. */
     static Runnable afterAll(int count, Runnable action) {
         int[] left = {count};
         return () -> {

@@ -14,7 +14,7 @@ final class VerdictTest {
     }
 
     @Test
-    void aRefusalGivesTheNewestReasonAndTheNextOtherOne() {
+    void aRejectionGivesTheNewestReasonAndTheNextDifferentOne() {
         Verdict.Blocked joined = Verdict.Blocked.ofRecordings(List.of(
                 blocked("lags", false), blocked("lags", false), blocked("purged", false), blocked("expired", false)));
         assertThat(joined.reason()).startsWith("lags").endsWith("purged").doesNotContain("expired");
