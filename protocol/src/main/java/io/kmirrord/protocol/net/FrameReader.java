@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  * Splits the stream into frames, each in one buffer of exactly its size:
  * <pre>
  * | length 4 | frame: length bytes, at least 4 (correlation id) |
- * </pre> A length outside [4, max] is rejected before anything is allocated. {@link #lend} lets the socket write straight into the frame; bytes that came another way are copied. Confined to the event loop.
+ * </pre>
+ * A length outside [4, max] is rejected before anything is allocated. {@link #lend} lets the socket write straight into the frame; bytes
+ * that came another way are copied. Confined to the event loop.
  */
 final class FrameReader extends ChannelInboundHandlerAdapter {
 
