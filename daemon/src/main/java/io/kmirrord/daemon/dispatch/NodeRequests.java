@@ -42,7 +42,7 @@ public final class NodeRequests implements StateTopic.Listener, AutoCloseable {
     private final Map<Class<?>, Receiver> receivers = new HashMap<>();
     private final List<TaskThread> threads = new ArrayList<>();
 
-    /** The requests that have not been answered or withdrawn. */
+    /** The requests that have no outcome and have not been withdrawn. */
     private final Set<RecordKey.Request> open = ConcurrentHashMap.newKeySet();
 
     /** Serves one type of request. */
@@ -84,7 +84,7 @@ public final class NodeRequests implements StateTopic.Listener, AutoCloseable {
                         thread.soon(task(key, request, service.job(view, key, type.cast(request)), unwritten)));
     }
 
-    /** Only signals the requests of a type, on the view's thread, to a component that reads and answers them itself. */
+    /** Only signals the requests of a type, on the view's thread, to a component that reads and serves them itself. */
     public void signal(Class<? extends NodeRequest> type, Runnable signal) {
         receivers.put(type, (view, key, request) -> signal.run());
     }

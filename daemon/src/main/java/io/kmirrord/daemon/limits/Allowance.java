@@ -67,7 +67,7 @@ public final class Allowance {
 
     /**
      * Pays for the partition's next fetch if enough has been saved; at most one second is saved beyond that. There is no credit, because
-     * thousands of rarely written partitions would all use it at once.
+     * thousands of rarely written partitions would all use it simultaneously.
      */
     synchronized boolean pay(long bytes, long nowNanos) {
         double earned = bytesPerSecond * Math.max(0, nowNanos - savedNanos) / SECOND;

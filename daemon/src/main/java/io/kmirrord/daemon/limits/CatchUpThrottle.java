@@ -2,15 +2,15 @@
 package io.kmirrord.daemon.limits;
 
 /**
- * Decides how fast copies that are far behind may fetch, so that the local broker's producers do not wait longer because of them. Each
- * second it compares the times of the latest produce requests with the usual ones, which are those while little is copied. It takes the root
- * of their mean square, since copies delay few requests, and these much. The limit grows while they are the same, and falls the more, the longer requests take; so it settles where copies cost little, whatever chance does to the
- * times. It never falls below a tenth of the highest speed seen. If requests take long at that speed too, copies are not the reason: that becomes
- * the usual time, and the limit grows again. The limit applies only to what partitions fetch beyond their {@link Allowance}.
- * No clock, no I/O; not thread-safe.
+ * Limits the throughput of catch-ups, so that they do not increase the produce latency of the local broker. Each second it compares the
+ * latency of recent produce requests with the baseline, which is measured while little is replicated. It uses the root mean square, because
+ * a catch-up delays few requests, but those by a lot. The limit grows while latency is at the baseline, and falls in proportion as latency
+ * rises, so it settles where catch-ups cost little, despite noise. It never falls below a tenth of the highest observed throughput. If
+ * latency is high at that throughput too, catch-ups are not the cause: that latency becomes the baseline, and the limit grows again. The
+ * limit applies only to the bytes that partitions fetch beyond their {@link Allowance}. No clock, no I/O; not thread-safe.
  */
 final class CatchUpThrottle {
-    /** Fewer are not taken for clients: daemons write states and heartbeats. */
+    /** Fewer requests do not indicate clients, because daemons write states and heartbeats. */
     static final int FEWEST_PER_SECOND = 10;
 
     /** A producer that waits for slow responses also sends few requests. It has left only if that lasts at the lowest limit. */
@@ -22,7 +22,7 @@ final class CatchUpThrottle {
     /** The metric has whole milliseconds. */
     private static final double ROUNDING_MS = 0.5;
 
-    /** Time of a request at which the limit stays as it is, in usual times. */
+    /** The request latency at which the limit stays unchanged, as a multiple of the baseline. */
     private static final double ACCEPTED = 1.15;
 
     private static final double FASTEST_GROWTH = 1.25;
@@ -35,7 +35,7 @@ final class CatchUpThrottle {
 
     private static final double NEWEST_OF_USUAL = 0.15;
 
-    /** The usual time is measured anew so often, by copying little for a while. */
+    /** The baseline is measured again at this interval, by replicating little for a while. */
     private static final int MEASURED_EVERY = 60;
 
     private static final int MEASURED_FOR = 3;
@@ -49,13 +49,13 @@ final class CatchUpThrottle {
     private boolean starting = true;
 
     /**
-     * Takes up what happened since the last call; to be called every second.
+     * Updates the limit with the measurements since the last call. To be called every second.
      *
-     * @param seconds since then, above 0
-     * @param requests to produce that the broker has answered
-     * @param squaredMs how long it took for each, squared and added up
-     * @param bytes that copies which are far behind have fetched beyond their allowances
-     * @return what these copies may fetch in a second from now on; 0: no limit
+     * @param seconds since the last call, above 0
+     * @param requests produce requests that the broker has completed
+     * @param squaredMs the sum of their squared latencies
+     * @param bytes fetched by catch-ups beyond their allowances
+     * @return the new limit of catch-ups, in bytes per second; 0: no limit
      */
     long next(double seconds, long requests, long squaredMs, long bytes) {
         double speed = bytes / seconds;
@@ -76,12 +76,12 @@ final class CatchUpThrottle {
         }
         latestMs *= Math.pow(ms / latestMs, NEWEST);
         if (bytes <= 0) {
-            // The next copy begins slowly.
+            // The next catch-up starts slowly.
             calls = MEASURED_FOR;
             starting = true;
             limit = least;
         } else if (limit == 0) {
-            // Clients came while copies had no limit: what is usual for them is measured first.
+            // Clients arrived while catch-ups were unlimited, so their baseline is measured first.
             usualMs = -1;
             calls = 0;
         } else if (!measures()) {

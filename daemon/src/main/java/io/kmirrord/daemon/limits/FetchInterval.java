@@ -54,7 +54,7 @@ public final class FetchInterval {
     }
 
     /**
-     * Has the timer run a task at the start of the next round.
+     * Schedules a task for the start of the next round.
      *
      * @return false if rounds are disabled; the task is then not run
      */
@@ -76,7 +76,7 @@ public final class FetchInterval {
         return wallMs.getAsLong();
     }
 
-    /** Has the timer run a task after a delay. */
+    /** Schedules a task after a delay. */
     public void schedule(Runnable task, Duration delay) {
         timer.accept(task, delay);
     }

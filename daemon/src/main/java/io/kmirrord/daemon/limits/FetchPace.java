@@ -14,11 +14,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * Holds fetches back where limits of bytes per second ask for it: that of a mirror, that of the daemon, and one for copies that are far
- * behind, which gives way to clients of the local broker. Partitions take turns in the order in which they asked, whatever their mirror
- * and source. Those that are nearly up to date go first, and up to a second's bytes in advance, so that they do not wait behind large
- * copies. What a partition's {@link Allowance} pays for is exempt from the limit for clients, but not from the other two.
- * Thread-safe; no method blocks.
+ * Delays fetches to enforce three limits in bytes per second: the mirror's, the daemon's, and the catch-up limit, which yields to clients
+ * of the local broker. Partitions take turns in request order, regardless of their mirror and source. Those that are nearly caught up go
+ * first, and may borrow up to one second's bytes, so that they do not wait behind large catch-ups. Fetches that a partition's
+ * {@link Allowance} pays for are exempt from the catch-up limit, but not from the other two. Thread-safe; no method blocks.
  */
 public final class FetchPace {
     private static final Duration TICK = Duration.ofMillis(5);
@@ -47,7 +46,7 @@ public final class FetchPace {
     /**
      * State of the limits at one moment. Immutable.
      *
-     * @param catchUpBytesPerSecond what copies that are far behind may fetch beyond their allowances; 0: no limit
+     * @param catchUpBytesPerSecond the limit of catch-ups beyond their allowances; 0: no limit
      * @param waiting partitions whose next fetch waits, by mirror and reason; those that are 0 are absent
      */
     public record Status(long catchUpBytesPerSecond, Map<String, Map<Reason, Integer>> waiting) {
@@ -60,7 +59,7 @@ public final class FetchPace {
     }
 
     /**
-     * Makes one without limits.
+     * Creates an instance without limits.
      *
      * @param nanos monotonic clock
      * @param timer runs a task after a delay, on any thread
@@ -73,12 +72,12 @@ public final class FetchPace {
         reviewedNanos = nanos.getAsLong();
     }
 
-    /** Sets what the daemon fetches in a second at most, over all mirrors; 0: no limit. */
+    /** Sets the daemon's limit over all mirrors, in bytes per second; 0: no limit. */
     public synchronized void limitAll(long bytesPerSecond) {
         all.set(bytesPerSecond, nanos.getAsLong());
     }
 
-    /** Sets the same for copies that are far behind. */
+    /** Sets the limit of catch-ups, in bytes per second; 0: no limit. */
     public synchronized void limitCatchUp(long bytesPerSecond) {
         clients.set(bytesPerSecond, nanos.getAsLong());
     }
@@ -88,17 +87,17 @@ public final class FetchPace {
         nodeId = brokerId;
     }
 
-    /** Returns the part of a mirror; it stays the same for ever. */
+    /** Returns the limits of a mirror, always as the same instance. */
     public synchronized Mirror of(String mirror) {
         return mirrors.computeIfAbsent(mirror, name -> new Mirror(nanos.getAsLong()));
     }
 
-    /** Returns the bytes that copies which were far behind have fetched so far, beyond their allowances. */
+    /** Returns the bytes that catch-ups have fetched so far beyond their allowances. */
     public synchronized long catchUpBytes() {
         return catchUpBytes;
     }
 
-    /** Returns what is limited now. */
+    /** Returns the current state of the limits. */
     public synchronized Status status() {
         long now = nanos.getAsLong();
         Map<String, Map<Reason, Integer>> counts = new HashMap<>();
@@ -111,7 +110,7 @@ public final class FetchPace {
         return new Status(clients.bytesPerSecond, counts);
     }
 
-    /** Lets go whoever may. */
+    /** Releases all fetches that the limits allow. */
     private synchronized void release() {
         long now = nanos.getAsLong();
         if (now - reviewedNanos >= REVIEW_NANOS) {
@@ -133,7 +132,7 @@ public final class FetchPace {
         release();
     }
 
-    /** Returns the fetch that is the next to go, if one may go now. */
+    /** Returns the next fetch, if the limits allow one now. */
     private Optional<Fetch> next(long now) {
         return mirrors.values().stream().flatMap(mirror -> mirror.allowed(now)).min(Fetch.ORDER);
     }
@@ -173,12 +172,12 @@ public final class FetchPace {
     public final class Mirror {
         /** Fetches that wait only for the limits of the mirror and the daemon. */
         private final Queue<Fetch> exempt = new PriorityQueue<>(Fetch.ORDER);
-        /** Fetches that also wait for the limit for clients, oldest first. */
+        /** Fetches that also wait for the catch-up limit, oldest first. */
         private final Queue<Fetch> yielding = new ArrayDeque<>();
 
         private final Limit limit;
         private final FetchInterval interval = new FetchInterval(nodeId, System::currentTimeMillis, timer);
-        /** The time in which only the limit for clients has held fetches back, up to {@link #countedNanos}. */
+        /** The time in which only the catch-up limit has delayed fetches, up to {@link #countedNanos}. */
         private long yieldedNanos;
 
         private long countedNanos;
@@ -193,7 +192,7 @@ public final class FetchPace {
             return interval;
         }
 
-        /** Sets what this daemon fetches for the mirror in a second at most; 0: no limit. */
+        /** Sets this daemon's limit for the mirror, in bytes per second; 0: no limit. */
         public void limit(long bytesPerSecond) {
             synchronized (FetchPace.this) {
                 limit.set(bytesPerSecond, nanos.getAsLong());
@@ -201,13 +200,13 @@ public final class FetchPace {
         }
 
         /**
-         * Asks for the turn of a partition, which has one fetch waiting at most.
+         * Requests a turn for a partition, which has at most one waiting fetch.
          *
-         * @param bytes counted from its turn on; what really came is corrected with {@link #spent}
-         * @param farBehind whether the copy still has much to get
+         * @param bytes counted when its turn starts; {@link #spent} corrects this to the actual size
+         * @param farBehind whether the partition has a large backlog
          * @param allowance of the partition
-         * @param go called at its turn, maybe within this call; must not block
-         * @return true: no limit concerns it, it may go at once, and {@code go} is not called
+         * @param go called at its turn, possibly within this call; must not block
+         * @return true if no limit applies; the fetch may then start immediately, and {@code go} is not called
          */
         public boolean turn(long bytes, boolean farBehind, Allowance allowance, Runnable go) {
             synchronized (FetchPace.this) {
@@ -224,7 +223,7 @@ public final class FetchPace {
             }
         }
 
-        /** Counts bytes that came without being counted before; below 0: that were counted and did not come. */
+        /** Counts bytes that arrived beyond the estimate; negative if fewer arrived than were counted. */
         public void spent(long bytes, boolean farBehind, Allowance allowance) {
             synchronized (FetchPace.this) {
                 spend(bytes, farBehind && !allowance.correct(bytes));
@@ -263,7 +262,7 @@ public final class FetchPace {
             return yieldedNanos + (heldByClients ? now - countedNanos : 0);
         }
 
-        /** To be called when no further fetch may go. */
+        /** To be called when no further fetch may start. */
         private void countYielding(long now) {
             yieldedNanos = yieldedNanos(now);
             countedNanos = now;
@@ -280,7 +279,7 @@ public final class FetchPace {
             }
         }
 
-        /** Returns the first fetch of each queue, if it may go now. */
+        /** Returns the first fetch of each queue, if it may start now. */
         private Stream<Fetch> allowed(long now) {
             return Stream.concat(
                             Stream.ofNullable(exempt.peek()),

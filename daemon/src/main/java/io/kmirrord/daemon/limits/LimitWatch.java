@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the limits of a daemon as they should be: reads them again when its file has changed, and follows how long the local broker takes
- * for its producers. Thread-safe.
+ * Keeps a daemon's limits up to date. It reloads them when the config file changes, and tracks the produce latency of the local broker.
+ * Thread-safe.
  */
 public final class LimitWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LimitWatch.class);
@@ -46,9 +46,9 @@ public final class LimitWatch implements AutoCloseable {
     }
 
     /**
-     * Starts.
+     * Starts the watch.
      *
-     * @param config as the file said when it was read last
+     * @param config as last read from the file
      */
     public static LimitWatch start(FetchConfig config, ConfigFile file, BridgeClient bridge) {
         LimitWatch watch = new LimitWatch(file, bridge);
@@ -102,7 +102,7 @@ public final class LimitWatch implements AutoCloseable {
         }
         queue.then(bridge.send(new Request.ProduceTimes(), Response.ProduceTimes.class), (times, problem) -> {
             if (times == null) {
-                // An older bridge, or none at the moment. Without figures nothing is limited.
+                // An older bridge, or none at the moment. Without statistics nothing is limited.
                 LOG.debug("the times of produce requests are not known", problem);
             }
             follow(times);

@@ -12,14 +12,14 @@ public final class Rate {
     }
 
     /**
-     * Takes bytes into account that were read.
+     * Accounts for bytes that were read.
      *
-     * @param bytes below 0 for what was counted before, and did not come
+     * @param bytes negative for bytes that were counted earlier but did not arrive
      * @param bytesPerSecond above 0
      * @return nanoseconds to wait before more is read, 0 or more
      */
     public long after(long bytes, long bytesPerSecond, long nowNanos) {
-        // What a slow second did not use is not made up for later.
+        // Unused budget of a slow second is not carried over.
         long begin = Math.max(dueNanos, nowNanos - SECOND);
         dueNanos = begin + (long) ((double) bytes * SECOND / bytesPerSecond);
         return Math.max(0, dueNanos - nowNanos);

@@ -20,8 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Serves the pages and reports to systemd. To be made before the engine, which counts into
- * {@link #events}; then {@link #running} once it is there; {@link #stopping} and {@link #close} at the end. Thread-safe.
+ * Serves the monitoring pages and notifies systemd. Create it before the engine, which records into {@link #events}. Call {@link #running}
+ * once the engine exists, and {@link #stopping} and {@link #close} at shutdown. Thread-safe.
  */
 public final class Monitoring implements AutoCloseable {
     private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(2);
@@ -30,7 +30,7 @@ public final class Monitoring implements AutoCloseable {
     private final DaemonMetrics metrics;
     private final MonitoringServer server;
     private final ServiceNotifier notifier;
-    /** Knows nothing until the engine is there: metrics exist before it, because it counts into them. */
+    /** Empty until the engine exists. The metrics are created first, because the engine records into them. */
     private volatile MetricsSource engine = () -> CompletableFuture.completedFuture(DaemonSnapshot.NONE);
 
     private volatile List<QueueProbe> queues = List.of();
@@ -41,7 +41,7 @@ public final class Monitoring implements AutoCloseable {
      * @param listen the setting {@code http.listen}
      * @param version of this program
      * @param partitionSeriesMax the setting {@code metrics.partition.series.max}
-     * @throws IOException when that address cannot be listened on; the message names it and says what to do
+     * @throws IOException when that address cannot be listened on; the message names it and gives the remedy
      */
     public Monitoring(Endpoint listen, String version, int partitionSeriesMax) throws IOException {
         SnapshotCache snapshots = new SnapshotCache(() -> engine.snapshot(), System::nanoTime, SNAPSHOT_TIMEOUT);
@@ -73,10 +73,10 @@ public final class Monitoring implements AutoCloseable {
     }
 
     /**
-     * The engine is there: its state is shown from now on, and systemd hears that the service is up.
+     * Starts exposing the engine's state, and notifies systemd that the service is ready.
      *
-     * @param present answers with its state
-     * @param eventQueues that must move, or the daemon is restarted
+     * @param present supplies the engine's state
+     * @param eventQueues must make progress, or the daemon is restarted
      */
     public void running(MetricsSource present, List<QueueProbe> eventQueues) {
         engine = present;

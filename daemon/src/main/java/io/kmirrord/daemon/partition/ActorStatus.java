@@ -18,12 +18,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A partition as its daemon sees it. Immutable.
  *
- * @param progress as last known, null before the partition was copied here
- * @param phase of its copy, null without one
- * @param reason why the copy stands where it stands, or what is under way without one; for an operator
- * @param appendedBytes by the copy under way
- * @param sourceAwaySinceMs wall clock of the source's last answer; -1 while it answers, and where the copy is final
- * @param lagMs age of the copy, see {@link io.kmirrord.daemon.replication.CopyAge}; -1 if not known, and where the copy is final
+ * @param progress as last known; null before this daemon has replicated the partition
+ * @param phase of its replication; null if it is not replicating
+ * @param reason why replication is in that phase, or else the operation in progress; for operators
+ * @param appendedBytes by the current replication
+ * @param sourceAwaySinceMs wall clock of the source's last response; -1 while it responds, and once replication has ended permanently
+ * @param lagMs replication lag in time, see {@link io.kmirrord.daemon.replication.CopyAge}; -1 if unknown, and once replication has ended
+ *     permanently
  * @param sourceConfirmedMs wall clock at which the source last confirmed the end offset in {@code progress}; -1 if it never did
  * @param yielding whether yielding to the local broker's producers slows its replication down
  * @param observed the end offset that was read since the last fetch, see {@link UnfetchedEnds}
@@ -70,12 +71,12 @@ public record ActorStatus(
                 SourceEnd.UNKNOWN);
     }
 
-    /** The partitions of many. */
+    /** Returns the partition ids of the statuses. */
     public static Set<PartitionId> ids(Collection<ActorStatus> statuses) {
         return statuses.stream().map(status -> status.partition().id()).collect(Collectors.toSet());
     }
 
-    /** Returns phase and reason of the copy, as operators read them. */
+    /** Returns the replication phase and its reason, for operators. */
     public String doing() {
         return phase == null ? reason : phase + ": " + reason;
     }
@@ -110,7 +111,7 @@ public record ActorStatus(
         return phase == CopyPhase.COPYING ? present.log().highWatermark() : present.confirmedEnd();
     }
 
-    /** Offsets that the source was ahead when it last answered, -1 if not known, or if the copy is final. */
+    /** Returns the lag in offsets at the source's last response; -1 if it is unknown, or replication has ended permanently. */
     public long lag() {
         Quantity lag = Loss.lag(source(sourceConfirmedMs), localEnd(), offsetGaps());
         return lag instanceof Quantity.Unknown || state.name() == StateName.STOPPED ? -1 : lag.lowerBound();

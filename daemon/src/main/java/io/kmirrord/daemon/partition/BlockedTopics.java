@@ -9,11 +9,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Topics that may not be copied into, as the mirror's coordinator found and recorded. Pure. */
+/** Finds the topics that must not be replicated into, as recorded by the mirror's coordinator. Pure. */
 final class BlockedTopics {
     private BlockedTopics() {}
 
-    /** Returns why, by topic. */
+    /** Returns the reason for each blocked topic. */
     static Map<String, Failure> of(StateView view, String mirror, String ownClusterId) {
         Map<String, Failure> blocked = new HashMap<>();
         view.configSyncs(mirror).forEach((key, sync) -> {
@@ -23,7 +23,7 @@ final class BlockedTopics {
                 blocked.put(key.topic(), Blockers.remoteStorage(key.topic()));
             }
         });
-        // A ring that closed while the lineages of its clusters were being written.
+        // A cycle that formed while the lineages of its clusters were being written.
         view.lineages(mirror).forEach((topic, lineage) -> {
             List<String> ring = Upstream.ring(lineage.hops(), ownClusterId);
             if (!ring.isEmpty()) {

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Effects that the local bridge carries out. Thread-safe. */
 final class BridgeEffects {
-    /** Of each wait for replicas; what waits longer is a failure that names them, and is tried again. */
+    /** The timeout of each wait for replicas. A longer wait fails with an error that names them, and is retried. */
     private static final int WAIT_MS = 20_000;
 
     private static final int LAST_BATCH_BYTES = 1 << 20;
@@ -116,7 +116,7 @@ final class BridgeEffects {
         });
     }
 
-    /** Returns whether batches reach the end of the log, and all are control batches. */
+    /** Returns whether the batches reach the end of the log, and all are control batches. */
     static boolean isControlUpTo(long logEndOffset, List<BatchHeader> batches) {
         return !batches.isEmpty()
                 && batches.get(batches.size() - 1).nextOffset() >= logEndOffset
@@ -132,7 +132,7 @@ final class BridgeEffects {
                 .map(replica -> new ReplicaLog(
                         replica.nodeId(), replica.equals(log.replicas().get(0)) ? log.cleanerCheckpoint() : -1))
                 .toList();
-        // A leader that clients can write to makes an epoch entry before its first record; a fenced one makes none.
+        // A leader that clients can write to creates an epoch entry before its first record; a fenced one does not.
         boolean untouched = log.logStartOffset() == 0 && log.logEndOffset() == 0 && epochs.isEmpty();
         return new LocalLog(
                 log.logStartOffset(),
@@ -185,8 +185,8 @@ final class BridgeEffects {
     }
 
     /**
-     * The bridge raises the leader epoch when it gives up on an absent replica. That is no failure: the new leadership abandons this effect
-     * and repeats the step, so the error is reported only if that leadership does not arrive.
+     * The bridge raises the leader epoch when it gives up on an absent replica. That is not a failure: the new leadership abandons this
+     * effect and repeats the step, so the error is reported only if that leadership does not arrive.
      */
     static CompletableFuture<Event> unlessSuperseded(CompletableFuture<Event> effect) {
         return effect.exceptionallyCompose(problem -> {
@@ -279,7 +279,7 @@ final class BridgeEffects {
 
     private static Event reached(EffectId id, Response.PartitionDescription log) {
         if (log.highWatermark() < log.logEndOffset() || log.leaderEpoch() != id.leaderEpoch()) {
-            // Something was appended while waiting: what is recorded must be the end of the log.
+            // Records were appended during the wait, but the recorded offset must be the log end offset.
             throw new CompletionException(new EffectFailure(
                     FailureCode.NOT_ENOUGH_REPLICAS,
                     "high watermark " + log.highWatermark() + " is below the log end " + log.logEndOffset()));
@@ -327,7 +327,7 @@ final class BridgeEffects {
                         offset -> await(partition, id, offset + 1).thenApply(awaited -> new Event.MarkPut(id, offset)));
     }
 
-    /** The mark of this stop that the log ends with already: who put it died before it was recorded. */
+    /** Finds this stop's mark at the end of the log, left by a daemon that died before recording it. */
     private CompletableFuture<Optional<Long>> markOf(MirrorPartition partition, EffectId id) {
         return describeLight(partition.bridgeId())
                 .thenCompose(log -> log.logEndOffset() == log.logStartOffset()
@@ -338,8 +338,8 @@ final class BridgeEffects {
     }
 
     /**
-     * The offset of the mark that batches end with, where it was written in the block of epochs of this stop: an older one was
-     * mirrored. No other control batch of a client's topic has no producer.
+     * Returns the offset of the mark that ends the batches, if it was written in this stop's block of epochs; an older mark was mirrored.
+     * In a client's topic, marks are the only control batches without a producer.
      */
     static Optional<Long> markIn(List<BatchHeader> batches, EffectId id) {
         if (batches.isEmpty()) {
@@ -351,12 +351,12 @@ final class BridgeEffects {
         return mark && ours ? Optional.of(last.baseOffset()) : Optional.empty();
     }
 
-    /** Raw batches from an offset on. */
+    /** Reads raw batches, starting at an offset. */
     CompletableFuture<Response.Records> read(MirrorPartition partition, long offset, int maxBytes) {
         return bridge.send(new Request.Read(partition.bridgeId(), offset, maxBytes), Response.Records.class);
     }
 
-    /** As {@link #read}, but without batches if they are only in tiered storage, as all of an idle partition can be. */
+    /** Like {@link #read}, but without batches if they are only in tiered storage, as all of an idle partition can be. */
     CompletableFuture<Response.Records> readIfLocal(MirrorPartition partition, long offset, int maxBytes) {
         return read(partition, offset, maxBytes)
                 .exceptionallyCompose(problem -> Problems.unwrap(problem) instanceof BridgeException refusal

@@ -4,7 +4,7 @@ package io.kmirrord.daemon.partition;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 
-/** Tells one effect that a stop or a new leadership no longer needs its result. Thread-safe. */
+/** Notifies one effect that a stop or a new leadership no longer needs its result. Thread-safe. */
 final class Cancellation {
     private final CompletableFuture<Void> signal = new CompletableFuture<>();
 

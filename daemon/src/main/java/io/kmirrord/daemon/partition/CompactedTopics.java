@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Finds the topics that are compacted here. Thread-safe. */
+/** Finds the topics that are compacted on the destination. Thread-safe. */
 final class CompactedTopics {
     private static final String POLICY = "cleanup.policy";
 
     private final Map<String, Boolean> described = new ConcurrentHashMap<>();
-    /** By mirror: topics whose policy was taken over from the source, which is recorded before the config is altered. */
+    /** By mirror: topics whose policy was synced from the source, which is recorded before the config is altered. */
     private final Map<String, Set<String>> recorded = new ConcurrentHashMap<>();
 
-    /** Takes over what the local broker says of its logs. */
+    /** Records the local broker's description of its logs. */
     void described(Response.Description description) {
         for (Response.PartitionDescription log : description.partitions()) {
             described.put(log.topicName(), log.compacted());
@@ -27,7 +27,7 @@ final class CompactedTopics {
         topics.forEach(described::remove);
     }
 
-    /** Takes over the recorded configs of a mirror's topics. */
+    /** Applies the recorded configs of a mirror's topics. */
     void recorded(StateView view, String mirror) {
         Set<String> compacted = new HashSet<>();
         view.configSyncs(mirror).forEach((key, sync) -> {
@@ -38,7 +38,7 @@ final class CompactedTopics {
         recorded.put(mirror, Set.copyOf(compacted));
     }
 
-    /** Returns whether a topic's log was described as compacted last. */
+    /** Returns whether a topic's log was compacted in its last description. */
     boolean isCompacted(String topic) {
         return described.getOrDefault(topic, false);
     }

@@ -29,8 +29,8 @@ final class ControllerEffects {
     }
 
     /**
-     * Puts a fence. A copy that goes on under another leadership finds its fence in place: it needs no controller then, of which
-     * there may be none after the outage that moved the leadership.
+     * Writes a fence. Replication that continues under a new leadership finds its fence in place and needs no controller, which may be
+     * unavailable after the outage that moved the leadership.
      */
     CompletableFuture<Event> putFence(MirrorPartition partition, Effect.PutFence effect) {
         if (effect.decideStop()) {
@@ -65,7 +65,7 @@ final class ControllerEffects {
     }
 
     private CompletableFuture<Event> advance(MirrorPartition partition, Effect.PutFence effect) {
-        // A generation begins for the whole topic at once; later phases are reached partition by partition.
+        // A generation starts for the whole topic atomically; later phases are reached partition by partition.
         int index = effect.phase() == FencePhase.PREPARING
                 ? ControllerCalls.ALL_PARTITIONS
                 : partition.id().partition();

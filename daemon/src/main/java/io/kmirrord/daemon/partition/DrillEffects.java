@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Adds what the start and the end of a drill need to the effects of a stop and a start. Thread-safe; does not block. */
+/** Adds the steps for the start and the end of a drill to the effects of a stop and a start. Thread-safe; does not block. */
 record DrillEffects(StateTopic topic, BridgeEffects local, ControllerCalls controller, GroupSettling settling) {
     private static final Logger LOG = LoggerFactory.getLogger(DrillEffects.class);
 
@@ -77,7 +77,7 @@ record DrillEffects(StateTopic topic, BridgeEffects local, ControllerCalls contr
                 == FailureCode.SOURCE_UNREACHABLE;
     }
 
-    /** Returns the groups to their offsets from before a drill, once the test records are gone. */
+    /** Returns the groups to their offsets from before a drill, once the test records are truncated. */
     CompletableFuture<Void> truncated(MirrorPartition partition, EffectId id) {
         return ending(partition, id, end -> true)
                 .thenCompose(found ->

@@ -4,8 +4,8 @@ package io.kmirrord.daemon.partition;
 import io.kmirrord.statemachine.EffectName;
 
 /**
- * Listens to every effect of every partition, in the order in which they run. Called on the queue of the partition's shard, so
- * on several threads at once, and holds up all partitions of that shard: it does not block, and throws nothing.
+ * Observes every effect of every partition, in execution order. Called on the queue of the partition's shard, and therefore on several
+ * threads concurrently. It delays all partitions of that shard, so it must not block or throw.
  */
 public interface EffectObserver {
     /** Ignores all effects. */
@@ -17,9 +17,12 @@ public interface EffectObserver {
         public void ended(MirrorPartition partition, EffectName effect) {}
     };
 
-    /** An effect is about to begin. It may never end, as when the daemon is closed. */
+    /** Called before an effect starts. The effect may never end, for example if the daemon is closed. */
     void begins(MirrorPartition partition, EffectName effect);
 
-    /** An effect was acknowledged or failed. The machine gets the event next, unless it went on with another leadership meanwhile. */
+    /**
+     * Called when an effect was acknowledged or failed. The state machine gets the event next, unless it has moved to another leadership in
+     * the meantime.
+     */
     void ended(MirrorPartition partition, EffectName effect);
 }

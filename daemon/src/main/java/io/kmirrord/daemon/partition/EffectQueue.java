@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the effects of one partition in order, as {@link Effect} requires. Confined to the shard's queue.
  *
- * <p>A list whose effect failed is dropped with it. {@link #abandon} drops everything, and no answer of what was under way
- * arrives any more.
+ * <p>When an effect fails, the rest of its list is dropped. {@link #abandon} drops everything, and the results of effects in flight are
+ * discarded.
  */
 final class EffectQueue {
     private final EventQueue queue;
@@ -38,7 +38,7 @@ final class EffectQueue {
     private record Requested(PartitionState by, List<Effect> effects) {}
 
     /**
-     * Makes an empty queue.
+     * Creates an empty queue.
      *
      * @param runner called on the queue
      * @param sink called on the queue
@@ -61,7 +61,7 @@ final class EffectQueue {
     /**
      * Adds the effects of a step.
      *
-     * @param by what the step made of the partition
+     * @param by the partition's state after the step
      */
     void add(PartitionState by, List<Effect> effects) {
         if (!effects.isEmpty()) {
@@ -119,13 +119,13 @@ final class EffectQueue {
         } else if (last && answer.isPresent()) {
             sink.accept(answer.get());
         }
-        // The answer may have led to an abandon, or to effects that run already.
+        // The result may have caused an abandon, or effects that are already running.
         if (mine == turn) {
             go();
         }
     }
 
-    /** Has no answer. */
+    /** Returns whether an effect has no result. */
     private static boolean isSilent(Effect effect) {
         return effect instanceof Effect.ScheduleRetry
                 || effect instanceof Effect.ReportFailure

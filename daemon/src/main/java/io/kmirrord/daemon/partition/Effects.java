@@ -53,11 +53,11 @@ final class Effects {
     }
 
     /**
-     * Carries out an effect. A cancelled one removes nothing unless its request has been sent, as if the daemon had been killed
-     * before it (I8).
+     * Carries out an effect. A cancelled one removes nothing unless its request has been sent, as if the daemon had been killed before it
+     * (I8).
      *
-     * @return its answer, empty for an effect without one; fails with {@link EffectFailure} or whatever the bridge, the
-     *     source or the state topic failed with. Completes on any thread
+     * @return its result, empty for an effect without one; fails with {@link EffectFailure} or whatever the bridge, the source or the state
+     *     topic failed with. Completes on any thread
      */
     CompletableFuture<Optional<Event>> run(MirrorPartition partition, Effect effect, Cancellation cancellation) {
         if (effect instanceof Effect.AnnounceState announce) {
@@ -98,7 +98,7 @@ final class Effects {
                 || (effect instanceof Effect.RestartAt restart && restart.savedTo() > 0);
     }
 
-    /** Hastens the paced effect of a partition, if any, because a stop waits for it. */
+    /** Expedites the paced effect of a partition, if any, because a stop waits for it. */
     void expedite(MirrorPartition partition) {
         truncations.expedite(partition);
         fetcherChanges.expedite(partition);
@@ -143,7 +143,8 @@ final class Effects {
             return source.compareTail(partition, it);
         }
         if (effect instanceof Effect.PutFence it) {
-            // Whoever writes records shall not take a topic from its clients by a source that this host does not allow.
+            // Write access to the state topic must not allow fencing a topic for a source that this host does not
+            // allow.
             CompletableFuture<Void> allowed = it.phase() == FencePhase.STOPPING
                     ? CompletableFuture.completedFuture(null)
                     : source.requireAllowed(partition);
@@ -153,7 +154,8 @@ final class Effects {
             return fetcherChanges.pace(partition, it, () -> controller.raiseEpoch(partition, it));
         }
         if (effect instanceof Effect.OpenPartition it) {
-            // Before clients may write, and after STOPPING is recorded: who syncs offsets reads that first.
+            // Runs before clients may write, and after STOPPING is recorded, because the offset sync reads that state
+            // first.
             return settling.settle(partition.id().mirror(), SourceEffects.name(partition))
                     .thenCompose(settled -> controller.openPartition(partition, it));
         }

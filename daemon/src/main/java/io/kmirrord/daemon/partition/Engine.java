@@ -126,7 +126,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
                 parts.pace().of(key.mirror()).interval().suspend(RoundRules.PLANNED_MOVE);
             }
         }
-        // With the desired states too: what was found of another generation does not count.
+        // Changed desired states count too, because findings about another generation do not apply.
         found.addAll(touched);
         found.forEach(name -> {
             Map<String, Failure> blocked =
@@ -173,7 +173,8 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
             if (info.isEmpty()) {
                 mirrors.remove(name);
                 parts.pace().of(name).limit(0);
-                // Behind the last copy of the mirror: a count after it would begin its counters anew.
+                // Runs after the mirror's last replication has stopped, because a later event would recreate its
+                // counters.
                 CompletableFuture<Void> unused =
                         end(name).thenRun(() -> parts.metrics().forget(name));
                 return;
@@ -217,14 +218,14 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         }
     }
 
-    /** The first cluster that answered this daemon may be another than the one that answered where the mirror was started. */
+    /** The first cluster that responded to this daemon may differ from the one that responded when the mirror was started. */
     private boolean listensElsewhere(MirrorInfo info) {
         MirrorRuntime runtime = sources.runtime(info.name());
         String source = info.sourceClusterId();
         return runtime != null && source != null && runtime.mayKnowAnother(source);
     }
 
-    /** Ends whatever runs for a mirror; completes when nothing of it counts any more. */
+    /** Stops all work for a mirror. Completes when it no longer updates any metric. */
     private CompletableFuture<Void> end(String name) {
         acting.keySet().removeIf(partition -> partition.id().mirror().equals(name));
         wanted.removeIf(partition -> partition.id().mirror().equals(name));
@@ -234,7 +235,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         return CompletableFuture.allOf(dropped);
     }
 
-    /** Connects anew where the files of a mirror's source profile have changed. Thread-safe. */
+    /** Reconnects the mirrors whose source profile files have changed. Thread-safe. */
     private CompletableFuture<Void> checkProfiles() {
         return sources.checkProfiles(mirrors::values, info -> {
             LOG.info("mirror {}: its source profile has changed, connects anew", info.name());
@@ -248,7 +249,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         shards.forEach(shard -> shard.view(mirror, view));
     }
 
-    /** Passes changed desired states to actors, and asks for actors where there are none. */
+    /** Passes changed desired states to actors, and requests actors for partitions that have none. */
     private void desired(MirrorInfo info, @Nullable MirrorInfo before) {
         for (LocalLeadership leadership : led.values()) {
             StateView.DesiredTopic desired = desiredFor(info, leadership);
@@ -287,7 +288,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         return new MirrorPartition(new PartitionId(mirror, id.topicId(), id.partition()), leadership.topic());
     }
 
-    /** Leaderships that changed. To be called on the node queue. */
+    /** Handles leadership changes. To be called on the node queue. */
     public void leaderships(Collection<LocalLeadership> changed) {
         Set<TopicIdPartition> lost = new HashSet<>();
         for (LocalLeadership leadership : changed) {
@@ -310,8 +311,8 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
     }
 
     /**
-     * Looks up what is recorded about the partitions that want an actor, all in one go. Those whose records cannot be read now
-     * wait, and hold up no other.
+     * Looks up the recorded states of all partitions that need an actor, in one batch. A partition whose records cannot be read now waits,
+     * without delaying the others.
      */
     private void reconcile() {
         if (reconciling || stopped || wanted.isEmpty()) {
@@ -385,8 +386,8 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
     }
 
     /**
-     * Asks a mirror's source for every topic that its principal may describe, by its profile as it is now: who starts a topic may
-     * have written the file just before. Thread-safe.
+     * Lists all topics of a mirror's source that its principal may describe. Uses the current profile, because the operator may have
+     * written the file just before starting a topic. Thread-safe.
      */
     public CompletableFuture<SourceListing> allTopics(String mirror) {
         return checkProfiles().thenCompose(checked -> sources.of(mirror)).thenCompose(MirrorSource::allTopics);
@@ -402,7 +403,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         return sources.of(mirror).thenCompose(source -> source.state(question));
     }
 
-    /** Asks by which mirrors a mirror's source has topics. Thread-safe. */
+    /** Requests the chains of mirrors through which a mirror's source received its topics. Thread-safe. */
     public CompletableFuture<Map<String, List<Hop>>> upstream(String mirror, Map<String, UUID> topics) {
         return sources.of(mirror).thenCompose(source -> source.upstream(topics));
     }
@@ -412,7 +413,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         return sources.of(mirror).thenCompose(source -> source.formerMirrors(topics));
     }
 
-    /** Asks what a mirror's source says of a mirror of a partition from here. Thread-safe. */
+    /** Requests the position up to which a mirror's source has mirrored a partition from this cluster. Thread-safe. */
     public CompletableFuture<SourcePosition> position(PartitionId id, String topic) {
         return sources.of(id.mirror()).thenCompose(source -> source.position(new MirrorPartition(id, topic)));
     }
@@ -442,7 +443,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         return all;
     }
 
-    /** Ends copies and sources; 2 s for each shard at most. */
+    /** Stops replication and closes the sources. Takes at most 2 s for each shard. */
     @Override
     public void close() {
         parts.node().post(sources::close);

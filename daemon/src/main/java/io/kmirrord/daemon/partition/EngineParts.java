@@ -21,14 +21,14 @@ import java.util.function.LongSupplier;
  * Collaborators of an engine; it closes none of them.
  *
  * @param node the node queue
- * @param stateConfig names of the state topic, the same at the source
+ * @param stateConfig names of the state topic, the same on the source
  * @param settling of group offsets, before a partition opens
- * @param sources makes the client of a mirror's source
+ * @param sources creates the client of a mirror's source
  * @param salvaged called with each salvage; does not block
  * @param io blocking file work
  * @param nowMs wall clock
  * @param partitionMaxBytes of one partition in one fetch
- * @param pace at which limits let fetches go
+ * @param pace applies the limits to fetches
  */
 public record EngineParts(
         EventQueue node,

@@ -42,7 +42,7 @@ final class EngineShard implements AutoCloseable {
     /** The topics in a drill, by mirror. */
     private final Map<String, Set<String>> drills = new HashMap<>();
 
-    /** Topics that may not be copied into, by mirror. */
+    /** Topics that must not be replicated into, by mirror. */
     private final Map<String, Map<String, Failure>> blocked = new HashMap<>();
     /** See {@link WaitingSettings}, by mirror. */
     private final Map<String, Map<String, Long>> waiting = new HashMap<>();
@@ -77,9 +77,9 @@ final class EngineShard implements AutoCloseable {
     }
 
     /**
-     * The local broker leads a partition; makes its actor where there is none.
+     * Handles a gained leadership, and creates the partition's actor if it has none.
      *
-     * @param mirror null where its settings cannot be used: the actor can stop, and never copies
+     * @param mirror null if its settings are unusable: the actor can then stop, but never replicates
      */
     void gained(
             MirrorPartition partition, @Nullable MirrorRuntime mirror, SourceView view, Event.LeadershipGained event) {
@@ -115,7 +115,7 @@ final class EngineShard implements AutoCloseable {
         });
     }
 
-    /** Passes another desired state or other settings to a partition that has an actor. */
+    /** Passes a new desired state or new settings to a partition that has an actor. */
     void desired(PartitionId id, Event.DesiredStateChanged event) {
         queue.post(() -> {
             PartitionActor actor = actors.get(id);
@@ -125,7 +125,7 @@ final class EngineShard implements AutoCloseable {
         });
     }
 
-    /** The local broker leads partitions no more. */
+    /** Handles lost leaderships. */
     void lost(Collection<TopicIdPartition> partitions) {
         queue.post(() -> List.copyOf(actors.values()).stream()
                 .filter(actor -> partitions.contains(actor.partition().bridgeId()))
@@ -137,9 +137,9 @@ final class EngineShard implements AutoCloseable {
     }
 
     /**
-     * A mirror was deleted, or its source is another: whatever runs for it ends.
+     * Stops all work for a mirror that was deleted or whose source has changed.
      *
-     * @return completes on the queue when it has ended, and counts no more; never when the queue is closed
+     * @return completes on the queue once the work has stopped and updates no more metrics; never if the queue is closed
      */
     CompletableFuture<Void> drop(String mirror) {
         CompletableFuture<Void> dropped = new CompletableFuture<>();
@@ -161,7 +161,7 @@ final class EngineShard implements AutoCloseable {
         return dropped;
     }
 
-    /** A newer view of a mirror's source. */
+    /** Applies a newer view of a mirror's source. */
     void view(String mirror, SourceView view) {
         queue.post(() -> {
             MirrorCopies shared = copies.get(mirror);
@@ -177,9 +177,9 @@ final class EngineShard implements AutoCloseable {
     }
 
     /**
-     * Takes the latest results of a mirror's config sync, and its topics in a drill.
+     * Applies the latest results of a mirror's config sync, and its topics in a drill.
      *
-     * @param topics that may not be copied into, and why
+     * @param topics that must not be replicated into, and why
      * @param settings of topics, see {@link WaitingSettings}
      */
     void syncChanged(String mirror, Map<String, Failure> topics, Map<String, Long> settings, Set<String> drilled) {
@@ -215,7 +215,7 @@ final class EngineShard implements AutoCloseable {
         return statuses;
     }
 
-    /** Ends copies; what is being appended is left to the bridge. */
+    /** Stops replication. Appends in flight are left to the bridge. */
     @Override
     public void close() {
         queue.post(() -> {

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until the local broker has seen changes of fences in the metadata log. However many partitions wait, the bridge gets one question at
- * a time. Thread-safe.
+ * Waits until the local broker has seen changes of fences in the metadata log. At most one request to the bridge is in flight, regardless
+ * of how many partitions wait. Thread-safe.
  */
 final class FencesInForce {
     private static final Executor SOON = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
@@ -30,7 +30,7 @@ final class FencesInForce {
     }
 
     /**
-     * Completes when the broker's view of the metadata holds an offset.
+     * Completes when the broker's view of the metadata reaches an offset.
      *
      * @param partition whose fence was changed at that offset
      */
@@ -48,7 +48,7 @@ final class FencesInForce {
     }
 
     private void ask(TopicIdPartition partition) {
-        // A name keeps the answer small: without one it has every fence.
+        // A topic name keeps the response small. Without one, it contains every fence.
         CompletableFuture<Response.Description> unused =
                 ChunkedDescribe.withoutEpochs(bridge, List.of(partition)).whenComplete(this::answered);
     }

@@ -7,6 +7,6 @@ import org.apache.kafka.common.TopicPartition;
 /** Clamps group offsets to the log before a stopped partition accepts client writes. Thread-safe; does not block. */
 @FunctionalInterface
 public interface GroupSettling {
-    /** Idempotent; completes in some seconds at most, and never fails: a stop goes on. */
+    /** Settles a partition's group offsets. Idempotent. Completes within a few seconds and never fails, so that the stop continues. */
     CompletableFuture<Void> settle(String mirror, TopicPartition partition);
 }

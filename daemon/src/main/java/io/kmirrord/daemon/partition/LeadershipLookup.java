@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what is known of partitions whose leadership began. Thread-safe. */
+/** Looks up the state of partitions that the local broker has started to lead. Thread-safe. */
 final class LeadershipLookup {
     private final EngineParts parts;
     private final CompactedTopics compacted;
@@ -45,8 +45,8 @@ final class LeadershipLookup {
             boolean ownedByAnother) {}
 
     /**
-     * Asks the bridge for the fences and then reads the state topic to its end: in this order, since the fence is the stronger
-     * of the two, and what led to a fence was written before it.
+     * Requests the fences from the bridge, and then reads the state topic to its end. The order matters: the fence takes precedence, and
+     * the records that led to a fence were written before it.
      */
     CompletableFuture<Map<MirrorPartition, Found>> find(Set<MirrorPartition> partitions) {
         List<TopicIdPartition> ids =

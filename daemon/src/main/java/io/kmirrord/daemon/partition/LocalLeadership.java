@@ -4,10 +4,9 @@ package io.kmirrord.daemon.partition;
 import io.kmirrord.bridge.wire.TopicIdPartition;
 
 /**
- * Leader of a partition that has a replica here.
+ * Leader of a partition that has a replica on the local broker.
  *
- * @param leaderEpoch when the local broker leads, else
- *     {@link #NOT_LED}: a follower, removed, or the bridge is not reachable
+ * @param leaderEpoch when the local broker leads, else {@link #NOT_LED}: a follower, removed, or the bridge is not reachable
  */
 public record LocalLeadership(TopicIdPartition partition, String topic, int leaderEpoch) {
     public static final int NOT_LED = -1;

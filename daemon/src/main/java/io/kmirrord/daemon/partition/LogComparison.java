@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * Runs a {@link BatchSearch} over the batch headers of a local log and its source. Thread-safe; does not block.
  *
  * @param local returns the first local batch that ends at or above an offset; empty if it is only in tiered storage
- * @param source returns the same of the source; empty outside of its log
+ * @param source returns the same for the source; empty outside of its log
  * @param sourceStart returns the source's log start offset
  * @param recorded returns the last batch that the source mirrored from this cluster, which it may have removed since
  */

@@ -8,7 +8,7 @@ import io.kmirrord.statemachine.decision.FollowedStart;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Decides when the log start offset of a copy follows that of its source. Used by one thread. */
+/** Decides when the log start offset of a mirror partition follows that of its source. Used by one thread. */
 final class LogStartWatch {
     private FollowedStart followed = FollowedStart.LEVEL;
     private @Nullable DelayedLogStart delayed;
@@ -16,7 +16,7 @@ final class LogStartWatch {
     /**
      * Returns the source's log start offset that the mirror partition may follow, -1 if there is none yet.
      *
-     * @param responseMs wall clock of the source's latest response, -1 if there was none
+     * @param responseMs wall-clock time of the source's latest response, -1 if there was none
      * @param windowMs of a consistent failover, 0 if the mirror does not enable it
      */
     long sourceStart(Progress progress, long responseMs, long windowMs) {
@@ -36,16 +36,17 @@ final class LogStartWatch {
     }
 
     /**
-     * Returns where the copy may begin now, or since when it is held back: to be recorded if the memory has another time.
+     * Returns the offset at which the mirror partition may now start, or the time since which its log start has been held back. That time
+     * is to be recorded if it differs from the remembered one.
      *
      * @param there see {@link #sourceStart}. Records that are kept for the window do not count as a held log start
-     * @param settingSinceMs when the newest setting of the source that keeps less, and waits here, was first seen; 0 for none
+     * @param settingSinceMs when the newest pending source config that shortens retention was first seen; 0 for none
      */
     FollowedStart check(
             Progress progress, long there, Memory memory, LongSupplier settingSinceMs, Settings settings, long nowMs) {
         long end = progress.sourceHighWatermark();
         if (there < 0 || end < 0) {
-            // While a first fetch takes long the end alone is known.
+            // During a slow first fetch, only the end offset is known.
             return FollowedStart.recorded(memory.heldSinceMs(), memory.heldStart());
         }
         if (followed.heldSinceMs() != memory.heldSinceMs()) {

@@ -75,7 +75,9 @@ final class MarkEffects {
                         .thenCompose(put -> withEarlierGap(partition, effect.lmo(), (Event.MarkPut) put));
     }
 
-    /** An earlier attempt may have left a gap that is no longer requested. Only figures depend on it, so the stop continues regardless. */
+    /**
+     * An earlier attempt may have left a gap that is no longer requested. Only statistics depend on it, so the stop continues regardless.
+     */
     private CompletableFuture<Event> withEarlierGap(MirrorPartition partition, long lmo, Event.MarkPut put) {
         if (put.offset() - lmo < OffsetGaps.MIN) {
             return CompletableFuture.completedFuture(put);

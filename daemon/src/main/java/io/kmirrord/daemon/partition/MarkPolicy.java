@@ -55,7 +55,7 @@ final class MarkPolicy {
         return !heartbeat.requests().contains(MarkSettings.CAPABILITY);
     }
 
-    /** Takes a mirror's settings; empty if the mirror is deleted or its settings are unusable, so that its stops write the mark. */
+    /** Applies a mirror's settings; empty if the mirror is deleted or its settings are unusable, so that its stops write the mark. */
     void configure(String mirror, Optional<MirrorSettings> settings) {
         settings.flatMap(present -> selection(mirror, present))
                 .ifPresentOrElse(selection -> byMirror.put(mirror, selection), () -> byMirror.remove(mirror));

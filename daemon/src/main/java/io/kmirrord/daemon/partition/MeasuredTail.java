@@ -19,12 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The measurement of what a truncation removes. It writes a large tail to a draft, so that the salvage need not read it again. The
- * truncation is not approved yet and its size is unknown, so the draft is given up if the disk has little space. Thread-safe; blocks.
+ * The measurement of the records that a truncation removes. It writes a large tail to a draft, so that the salvage need not read it again.
+ * The truncation is not approved yet and its size is unknown, so the draft is abandoned if the disk has little space. Thread-safe; blocks.
  */
 final class MeasuredTail {
     private static final Logger LOG = LoggerFactory.getLogger(MeasuredTail.class);
-    /** Reading less again costs less than keeping a file open. */
+    /** Rereading a smaller tail costs less than keeping a file open. */
     private static final int LARGE_BYTES = 1 << 20;
 
     private static final int MOST_DRAFTS = 256;
@@ -126,7 +126,7 @@ final class MeasuredTail {
             draft = open;
         }
         for (Part part : unwritten) {
-            // All drafts together leave as much free as they take.
+            // The drafts together must leave as much space free as they use.
             open.requireFree(budget.bytes.get() + 2L * part.bytes().remaining());
             open.append(part.bytes(), part.batches(), part.records());
             budget.bytes.addAndGet(part.bytes().remaining());

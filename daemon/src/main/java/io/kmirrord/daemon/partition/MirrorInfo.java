@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Definition of a mirror in the state topic. Immutable.
  *
  * @param config as written
- * @param settings of it; null if they cannot be read
- * @param problem why, else empty
- * @param sourceClusterId of the cluster that it was made for, null until a daemon has asked the source
+ * @param settings parsed from it; null if they cannot be read
+ * @param problem why the settings cannot be read; otherwise empty
+ * @param sourceClusterId of the cluster that the mirror was created for, null until a daemon has queried the source
  * @param topics newest desired states by topic
  * @param ownRetention topics that do not follow the source's log start offset, see {@link Settings.History#OWN_RETENTION}
  * @param limited topics with an RPO limit
@@ -102,8 +102,8 @@ record MirrorInfo(
     }
 
     /**
-     * Returns the settings for a topic. A mirror whose settings cannot be read can still be stopped; its retries take the
-     * defaults, and nothing else of it is decided.
+     * Returns the settings for a topic. A mirror whose settings cannot be read can still be stopped; its retries use the defaults, and no
+     * other decision depends on them.
      */
     Settings settings(boolean compacted) {
         MirrorSettings present = settings;

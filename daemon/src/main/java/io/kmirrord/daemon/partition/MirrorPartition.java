@@ -14,19 +14,19 @@ import io.kmirrord.statemachine.PartitionId;
  */
 public record MirrorPartition(PartitionId id, String topic) {
 
-    /** Returns the partition of a copy. */
+    /** Returns the partition that a replication target refers to. */
     static MirrorPartition of(CopyRunner.Target target) {
         TopicIdPartition partition = target.partition();
         return new MirrorPartition(
                 new PartitionId(target.ref().mirror(), partition.topicId(), partition.partition()), target.topic());
     }
 
-    /** Its name for the bridge. */
+    /** Returns the partition's id for the bridge. */
     public TopicIdPartition bridgeId() {
         return new TopicIdPartition(id.topicId(), id.partition());
     }
 
-    /** For whom an effect acts. */
+    /** Returns the reference to the mirror for which an effect acts. */
     public MirrorRef ref(EffectId effect) {
         return new MirrorRef(id.mirror(), effect.generation());
     }

@@ -19,7 +19,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** A mirror in this daemon: its source and what the shards need of it. Confined to the node queue, but for {@link #copy} and {@link #view}. */
+/**
+ * The runtime of a mirror in this daemon: its source, and the parts that the shards need. Confined to the node queue, except for
+ * {@link #copy} and {@link #view}.
+ */
 final class MirrorRuntime implements AutoCloseable {
 
     private final String name;
@@ -34,7 +37,7 @@ final class MirrorRuntime implements AutoCloseable {
     private volatile SourceView view = SourceView.NONE;
 
     /**
-     * Makes and starts it.
+     * Creates and starts the runtime.
      *
      * @param connection to the source, closed with this
      * @param listener called with each new view, on the node queue
@@ -82,7 +85,7 @@ final class MirrorRuntime implements AutoCloseable {
         return source;
     }
 
-    /** The digest of the profile that its clients were made of. */
+    /** Returns the digest of the profile from which its clients were created. */
     String profileDigest() {
         return connection.profile().digest();
     }
@@ -105,7 +108,7 @@ final class MirrorRuntime implements AutoCloseable {
         topics.removeAll(gone);
     }
 
-    /** Follows topics from now on. */
+    /** Starts following more topics. */
     void follow(List<String> more) {
         if (topics.addAll(more)) {
             watcher.refresh();
@@ -113,9 +116,9 @@ final class MirrorRuntime implements AutoCloseable {
     }
 
     /**
-     * Returns the parts that the copies of one shard share.
+     * Returns the parts that the mirror partitions of one shard share.
      *
-     * @param compacted whether a topic is compacted here, or may be soon; thread-safe
+     * @param compacted whether a topic is compacted on the destination, or may be soon; thread-safe
      */
     CopySettings copy(EngineParts parts, Predicate<String> compacted, LimitedTopics limited) {
         SourceEffects comparisons = new SourceEffects(

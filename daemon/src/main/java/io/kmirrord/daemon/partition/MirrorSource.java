@@ -63,12 +63,12 @@ final class MirrorSource {
         return client;
     }
 
-    /** Id of the cluster that answered last; empty before the first answer. */
+    /** Returns the id of the cluster that responded last; empty before the first response. */
     String clusterId() {
         return client.clusterId().orElse("");
     }
 
-    /** Asks for every topic that our principal may describe. */
+    /** Lists all topics that our principal may describe. */
     CompletableFuture<SourceListing> allTopics() {
         return client.metadata(TopicSelection.all()).thenApply(answer -> new SourceListing(answer, policy));
     }
@@ -79,9 +79,9 @@ final class MirrorSource {
     }
 
     /**
-     * Asks for the topic's metadata anew.
+     * Requests fresh metadata of the topic.
      *
-     * @return fails with {@link EffectFailure} when the topic is not there, has another id, or the cluster is another
+     * @return fails with {@link EffectFailure} if the topic is missing or has another id, or the cluster id differs
      */
     CompletableFuture<SourceTopic> topic(MirrorPartition partition) {
         Failure blocked = blocked(partition.topic());
@@ -109,14 +109,14 @@ final class MirrorSource {
                 });
     }
 
-    /** Returns why this host may not mirror a topic from it, null if it may. */
+    /** Returns why this host may not mirror a topic from the source; null if it may. */
     @Nullable
     Failure blocked(String topic) {
         String refusal = policy.refusal(topic);
         return refusal == null ? null : new Failure(FailureCode.SOURCE_TOPIC_NOT_ALLOWED, refusal);
     }
 
-    /** One broker's denial is not believed at once: the watcher finds out whether the topic is gone. */
+    /** One broker's report of a missing topic is not conclusive: the watcher determines whether the topic was deleted. */
     private static EffectFailure missing(MirrorPartition partition, @Nullable Failure reported) {
         return reported == null || reported.code() == FailureCode.SOURCE_TOPIC_DELETED
                 ? new EffectFailure(
@@ -149,8 +149,8 @@ final class MirrorSource {
                     return Optional.empty();
                 }
                 if (PartitionFailures.ofSource(fetched.error()) == FailureCode.SOURCE_UNAUTHORIZED) {
-                    // As the source said it: a copy that compares its tail has to distinguish it from an error that
-                    // passes.
+                    // Keeps the source's error code, which the comparison of a log's tail must distinguish from a
+                    // transient error.
                     throw WireException.found(fetched.error(), "the source returned " + fetched.error());
                 }
                 if (fetched.error() != Errors.NONE) {
@@ -167,7 +167,7 @@ final class MirrorSource {
         }
     }
 
-    /** Reads from the source's state topic how far a mirror there has copied this partition from our cluster. */
+    /** Reads from the source's state topic how far a mirror on the source has replicated this partition from our cluster. */
     CompletableFuture<SourcePosition> position(MirrorPartition partition) {
         return positions.of(client, new MirrorPartition(partition.id(), sourceName(partition.topic())));
     }
@@ -178,7 +178,7 @@ final class MirrorSource {
                 .thenApply(found -> found.flatMap(evidence -> evidence));
     }
 
-    /** By which mirrors the source has topics, by topic; those that it has of its own are left out. */
+    /** Returns the chain of mirrors through which the source received each topic. Topics that originate on the source are omitted. */
     CompletableFuture<Map<String, List<Hop>>> upstream(Map<String, UUID> topics) {
         return positions.upstream(client, sourceNames(topics)).thenApply(this::localNames);
     }

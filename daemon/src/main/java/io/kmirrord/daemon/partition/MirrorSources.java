@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The connections to the sources of all mirrors. Confined to the node queue, but for {@link #of}. */
+/** The connections to the sources of all mirrors. Confined to the node queue, except for {@link #of}. */
 final class MirrorSources implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MirrorSources.class);
 
@@ -38,9 +38,9 @@ final class MirrorSources implements AutoCloseable {
     private boolean closed;
 
     /**
-     * Connects to nothing yet.
+     * Creates an instance without connections.
      *
-     * @param viewed takes each new view of a mirror's source, on the node queue
+     * @param viewed receives each new view of a mirror's source, on the node queue
      * @param settled called on the node queue when {@link #isSettled} has changed
      */
     MirrorSources(EngineParts parts, BiConsumer<String, SourceView> viewed, Runnable settled) {
@@ -61,19 +61,19 @@ final class MirrorSources implements AutoCloseable {
         return sources.containsKey(mirror);
     }
 
-    /** Returns whether {@link #runtime} is final, until the mirror is connected anew. */
+    /** Returns whether {@link #runtime} is final, until the mirror reconnects. */
     boolean isSettled(String mirror) {
         CompletableFuture<MirrorSource> source = sources.get(mirror);
         return source != null && source.isDone();
     }
 
-    /** Returns what runs for a mirror, null where its settings or its profile cannot be used. */
+    /** Returns a mirror's runtime; null if its settings or profile are unusable. */
     @Nullable
     MirrorRuntime runtime(String mirror) {
         return runtimes.get(mirror);
     }
 
-    /** Connects to a mirror's source, of which there is no connection yet. One that cannot be used fails with the reason. */
+    /** Connects to a mirror's source that has no connection yet. An unusable source fails with the reason. */
     void connect(MirrorInfo info) {
         String name = info.name();
         MirrorSettings settings = info.settings();
@@ -128,7 +128,7 @@ final class MirrorSources implements AutoCloseable {
         source.completeExceptionally(new EffectFailure(code, problem));
     }
 
-    /** Ends the connection to a mirror's source, if there is one. */
+    /** Closes the connection to a mirror's source, if there is one. */
     void end(String mirror) {
         CompletableFuture<MirrorSource> source = sources.remove(mirror);
         profileErrors.remove(mirror);
@@ -143,11 +143,11 @@ final class MirrorSources implements AutoCloseable {
     }
 
     /**
-     * Finds mirrors whose source profile is another on disk than the one that is used: a password or certificate has changed,
-     * a file was written that was missing, or an unusable profile has a different error.
+     * Finds the mirrors whose source profile on disk differs from the one in use: a password or certificate has changed, a missing file was
+     * written, or an unusable profile has a different error.
      *
-     * @param mirrors all of them, asked on the node queue
-     * @param outdated takes each of them, on the node queue
+     * @param mirrors supplies all mirrors, on the node queue
+     * @param outdated receives each outdated mirror, on the node queue
      * @return completes after that
      */
     CompletableFuture<Void> checkProfiles(Supplier<Collection<MirrorInfo>> mirrors, Consumer<MirrorInfo> outdated) {

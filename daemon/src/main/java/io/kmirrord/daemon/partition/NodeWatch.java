@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the WATCH stream and reports what changed. A lost connection is the
- * loss of every leadership: the next snapshot gives them back. Confined to its queue.
+ * Follows the WATCH stream and reports changes. A lost connection counts as the loss of every leadership; the next snapshot restores them.
+ * Confined to its queue.
  */
 public final class NodeWatch implements BridgeClient.WatchListener {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
@@ -27,7 +27,7 @@ public final class NodeWatch implements BridgeClient.WatchListener {
     private final Map<TopicIdPartition, LocalLeadership> led = new HashMap<>();
     private volatile boolean connected;
 
-    /** @param listener takes the leaderships that changed, each partition once; called on the queue */
+    /** @param listener receives the leaderships that changed, each partition once; called on the queue */
     public NodeWatch(EventQueue queue, Consumer<List<LocalLeadership>> listener) {
         this.queue = queue;
         this.listener = listener;

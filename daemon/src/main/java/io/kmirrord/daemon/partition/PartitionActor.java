@@ -43,20 +43,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs the state machine of one mirror partition that is led here, and starts its effects. Confined to the shard's
- * queue.
- */
+/** Runs the state machine of one mirror partition that the local broker leads, and starts its effects. Confined to the shard's queue. */
 final class PartitionActor {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionActor.class);
     private static final long PROGRESS_EVERY_MS = 1_000;
-    /** While the copy stays level, whose time is noted every 15 to 20 minutes. */
+    /** The interval of progress events while the partition stays caught up. Its caught-up time is recorded every 15 to 20 minutes. */
     private static final long LEVEL_EVERY_MS =
             LongTimers.of(Duration.ofMinutes(5)).toMillis();
 
     private static final Duration GAP_POLL = Duration.ofMillis(300);
 
-    /** End as soon as this host is let in at the source. */
+    /** Failures that end as soon as the source grants this host access. */
     private static final Set<FailureCode> NO_ACCESS = EnumSet.of(
             FailureCode.SOURCE_PROFILE_UNUSABLE,
             FailureCode.SOURCE_TOPIC_NOT_ALLOWED,
@@ -74,11 +71,11 @@ final class PartitionActor {
     private final Reauthentication reauthentication;
     private PartitionState state;
 
-    /** Of the effect that started last. */
+    /** The cancellation of the effect that started last. */
     private Cancellation cancellation = new Cancellation();
 
     private @Nullable CopyRunner copy;
-    /** Completes when the copy before this one appends no more. */
+    /** Completes when the previous replication has stopped appending. */
     private CompletableFuture<Void> copyStopped = CompletableFuture.completedFuture(null);
 
     private long copyTurn;
@@ -90,15 +87,15 @@ final class PartitionActor {
     private CopyAge age = new CopyAge(-1);
     private Allowance allowance = new Allowance();
     private final LogStartWatch logStart = new LogStartWatch();
-    /** The last progress of the copies before this one, null if there was none. */
+    /** The last progress of earlier replications; null if there was none. */
     private @Nullable Progress progressBefore;
 
     private SourceEnd observed = SourceEnd.UNKNOWN;
 
     /**
-     * Makes an actor that leads nothing yet.
+     * Creates an actor without a leadership.
      *
-     * @param copies null where the mirror's settings cannot be used: its source fails with the reason, and nothing is copied
+     * @param copies null if the mirror's settings are unusable: its source then fails with the reason, and nothing is replicated
      */
     PartitionActor(
             EventQueue queue,
@@ -133,17 +130,17 @@ final class PartitionActor {
         return state;
     }
 
-    /** Takes an end offset that was read while the partition does not fetch. */
+    /** Records an end offset that was read while the partition does not fetch. */
     void observed(long sourceEnd) {
         observed = new SourceEnd(-1, sourceEnd, nowMs.getAsLong(), SourceEnd.Basis.UNCONFIRMED);
     }
 
-    /** Takes one event. */
+    /** Handles one event. */
     void handle(Event event) {
         reauthentication.offer(state, event);
     }
 
-    /** Takes an event as if the first effect of its return to MIRRORING had failed. */
+    /** Handles an event as if the first effect of its return to MIRRORING had failed. */
     private void failAgain(Event event, Failure failure) {
         Step step = Machine.step(state, event, new Now(nowMs.getAsLong(), random.nextDouble()));
         if (state instanceof PartitionState.Failed && step.next() instanceof PartitionState.Mirroring next) {
@@ -161,7 +158,7 @@ final class PartitionActor {
         log(event, step);
         state = step.next();
         if (state.name() == StateName.PREPARING) {
-            // Another generation, or a copy that begins anew: the log is compared, and may be cut.
+            // A new generation, or replication that restarts: the log is compared, and may be truncated.
             progressBefore = null;
             observed = SourceEnd.UNKNOWN;
             age = new CopyAge(-1);
@@ -172,7 +169,7 @@ final class PartitionActor {
             allowance = new Allowance();
         }
         if (leadership && step.outcome() == Step.Outcome.MOVE) {
-            // What was requested under the leadership before must not go on beside what this one asks for.
+            // Effects of the previous leadership must not run concurrently with those of the new one.
             close();
         }
         cancelIfOvertaken(line.underWay());
@@ -195,7 +192,7 @@ final class PartitionActor {
         }
     }
 
-    /** The source lets this host in: what failed for want of that is tried again now. */
+    /** Retries immediately after a failure for lack of access, because the source now accepts this host. */
     void sourceAnswers() {
         if (state instanceof PartitionState.Failed failed
                 && failed.nextRetryMs() >= 0
@@ -264,10 +261,10 @@ final class PartitionActor {
     private CompletableFuture<Optional<Event>> start(Effect.StartFetcher start) {
         MirrorCopies all = copies;
         if (all == null) {
-            // Asked only for the reason that it fails with.
+            // Called only to obtain the reason for its failure.
             return effects.confirmTopic(partition).thenApply(nothing -> Optional.empty());
         }
-        // A copy that runs already goes on from another offset, as behind a gap: its appends end first.
+        // Running replication continues from another offset, for example after a gap, so its appends must end first.
         CompletableFuture<Void> before = stopCopy();
         long mine = copyTurn;
         return before.thenApply(nothing -> {
@@ -395,7 +392,7 @@ final class PartitionActor {
                 : CompletableFuture.completedFuture(Optional.empty());
     }
 
-    /** Goes on where tombstones last longer at the source than this copy was behind. */
+    /** Continues replication if the source retains tombstones for longer than the partition has lagged. */
     private void tombstonesMissed(Effect.StartFetcher start, long offset) {
         long mine = copyTurn;
         queue.then(checkTombstones(offset), (expired, problem) -> {
@@ -420,9 +417,10 @@ final class PartitionActor {
     }
 
     /**
-     * Lets the log start of the copy follow the source's, or notes since when it does not. To be called again and again.
+     * Advances the mirror partition's log start offset to the source's, or records since when it has been held back. To be called
+     * periodically.
      *
-     * @param settingSinceMs when the newest setting of the source that keeps less, and waits here, was first seen; 0 for none
+     * @param settingSinceMs when the newest pending source config that shortens retention was first seen; 0 for none
      */
     void followLogStart(LongSupplier settingSinceMs) {
         CopyRunner present = copy;
@@ -440,7 +438,7 @@ final class PartitionActor {
                 progress, sourceStart, core.memory(), settingSinceMs, core.settings(), nowMs.getAsLong());
         if (followed.mayStartAt() > progress.mayStartAt() && isLimited()) {
             long mine = copyTurn;
-            // After a failure, the next call tries again.
+            // After a failure, the next call retries.
             queue.then(effects.cleanerLimit(partition), (limit, problem) -> {
                 if (mine == copyTurn && limit != null && limit > progress.mayStartAt()) {
                     present.allowLogStart(Math.min(limit, followed.mayStartAt()));
@@ -454,13 +452,13 @@ final class PartitionActor {
         }
     }
 
-    /** Ends without a word: the partition is not led here any more, or the daemon ends. */
+    /** Closes the actor without reporting anything, because the leadership was lost or the daemon is stopping. */
     void close() {
         line.abandon();
         cancellation.cancel();
         reauthentication.abandon();
         effects.withdraw(partition);
-        // Nobody waits for the last appends: what follows waits for copyStopped.
+        // The last appends are not awaited here, because later work waits for copyStopped.
         CompletableFuture<Void> unused = stopCopy();
     }
 

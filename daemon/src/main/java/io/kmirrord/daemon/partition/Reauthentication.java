@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Holds back the retry or recovery of a partition whose authentication has failed, until its source leader has been tried. The partition
- * would otherwise be recorded as MIRRORING first, which {@code recover} reports as success. A stop or pause never waits. Confined to the
- * shard's queue.
+ * Delays the retry or recovery of a partition whose authentication has failed, until its source leader has been tried. The partition would
+ * otherwise be recorded as MIRRORING first, which {@code recover} reports as success. A stop or pause never waits. Confined to the shard's
+ * queue.
  */
 final class Reauthentication {
     private final EventQueue queue;

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits warnings to one per minute for each cause. One slow broker affects thousands of partitions at once, and a warning
- * for each would hide all others. Thread-safe.
+ * Limits warnings to one per minute for each cause. One slow broker affects thousands of partitions simultaneously, and a warning for each
+ * would hide all others. Thread-safe.
  */
 final class RepeatedCauses {
     private static final long INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);

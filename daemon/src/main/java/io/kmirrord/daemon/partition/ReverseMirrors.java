@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds mirrors in the source's state topic, under any name, whose source is this cluster, or another that has it from here. Pure (KIP
+ * Finds mirrors of any name in the source's state topic that replicate from this cluster, directly or through another cluster. Pure (KIP
  * 3.2, 1 to 4).
  */
 final class ReverseMirrors {
@@ -52,12 +52,12 @@ final class ReverseMirrors {
     }
 
     /**
-     * Judges one partition. A mirror that should mirror it is a loop, and so is one from another cluster that has it
-     * from us, through however many others; one that is not STOPPED yet has to be waited for;
-     * of several that stopped, the latest knows the longest common log: generations of one cluster grow for ever.
+     * Evaluates one partition. A mirror that is meant to replicate it is a loop, including a mirror from another cluster that receives it
+     * from this one over any number of hops. A mirror that is not STOPPED yet must be awaited. Of several stopped mirrors, the latest has
+     * the longest common log, because a cluster's generations always increase.
      *
      * @param view of the source's state topic
-     * @param partition with the id of the topic, whatever its mirror
+     * @param partition with the id of the topic, regardless of its mirror
      */
     static SourcePosition judge(StateView view, String ownClusterId, String topic, PartitionId partition) {
         List<String> loop = new ArrayList<>();

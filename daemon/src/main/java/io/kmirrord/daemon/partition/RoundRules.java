@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides when a mirror's rounds give way to applications that cannot wait for them. Pure. */
+/** Decides when a mirror's rounds are suspended or shortened for applications that cannot wait for them. Pure. */
 final class RoundRules {
     /** Covers the time from one check of a planned move to the next, in which a switchover closes the source. */
     static final Duration PLANNED_MOVE = Duration.ofMinutes(1);

@@ -32,8 +32,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves what a cut removes, as it lies in the log, before the cut: whole or not at all (hazards.md#incomplete-salvage).
- * Thread-safe; reads and writes block a thread of the executor.
+ * Saves the records that a truncation removes, byte for byte, before the truncation. It saves all of them or none
+ * (hazards.md#incomplete-salvage). Thread-safe; reads and writes block a thread of the executor.
  */
 final class Salvage {
     private static final int READ_BYTES = 2 << 20;
@@ -47,12 +47,12 @@ final class Salvage {
     private static final long MEASUREMENT_HOURS = 24;
 
     /**
-     * Held from a read until its batches are written. A batch comes whole whatever its size, so only one read at a time bounds the
-     * heap, and keeps the bridge's unread responses below the size at which it rejects the requests of all partitions.
+     * Held from a read until its batches are written. A batch is returned whole regardless of its size, so only one read at a time bounds
+     * the heap, and keeps the bridge's unread responses below the size at which it rejects the requests of all partitions.
      */
     private final Lock reading = new ReentrantLock(true);
 
-    /** Until they are salvaged. A retry after a failed check finds its totals here. */
+    /** The measured tails, until they are salvaged. A retry after a failed check reuses their totals. */
     private final Map<MirrorPartition, MeasuredTail> measured = new ConcurrentHashMap<>();
 
     private record Attempt(MirrorPartition partition, int leaderEpoch, long from) {}
@@ -84,7 +84,7 @@ final class Salvage {
         return Threads.pool("kmirrord-salvage", AT_ONCE);
     }
 
-    /** Reads what a cut removes. */
+    /** Measures the records that a truncation removes. */
     CompletableFuture<CutContent> measure(MirrorPartition partition, long from, Cancellation cancellation) {
         return CompletableFuture.supplyAsync(
                 () -> {
@@ -143,7 +143,7 @@ final class Salvage {
     /**
      * Saves the log from an offset on.
      *
-     * @return fails with {@link EffectFailure} SALVAGE_FAILED, and then nothing of it stays on the disk
+     * @return fails with {@link EffectFailure} SALVAGE_FAILED, and then no file remains on disk
      */
     CompletableFuture<Saved> save(
             MirrorPartition partition,
@@ -260,7 +260,7 @@ final class Salvage {
         return RecordBatches.headers(Unpooled.wrappedBuffer(records.records()));
     }
 
-    /** Offset after the last batch of an answer. An answer without progress must not pass for the end of the log. */
+    /** Returns the offset after the last batch of a response. A response without progress must not be mistaken for the end of the log. */
     private static long nextOffset(
             MirrorPartition partition, Response.Records records, List<BatchHeader> headers, long from) {
         long next = headers.isEmpty() ? from : headers.get(headers.size() - 1).nextOffset();

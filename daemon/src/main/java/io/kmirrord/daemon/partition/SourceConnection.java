@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The client of a mirror's source, which copies records. Thread-safe.
+ * The client of a mirror's source, which fetches the records. Thread-safe.
  *
- * @param profile that the client was made of; Kafka's own clients of the same source are made of it too
+ * @param profile from which the client was created; Kafka's own clients of the same source use it too
  */
 public record SourceConnection(SourceProfile profile, WireClient client) implements AutoCloseable {
     /** Returns a connection whose clients and policy accept and return the destination's topic names. */

@@ -29,7 +29,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Effects that ask the source, some of them about the local log too. Thread-safe. */
+/** Effects that query the source; some also read the local log. Thread-safe. */
 final class SourceEffects {
     private static final Logger LOG = LoggerFactory.getLogger(SourceEffects.class);
 
@@ -42,7 +42,7 @@ final class SourceEffects {
         this.sources = sources;
     }
 
-    /** Fails where this host has no source for the mirror, or may not take the topic from it. Asks nobody. */
+    /** Fails if this host has no source for the mirror, or may not replicate the topic from it. Sends no request. */
     CompletableFuture<Void> requireAllowed(MirrorPartition partition) {
         return source(partition).thenAccept(source -> {
             Failure blocked = source.blocked(partition.topic());
@@ -78,7 +78,7 @@ final class SourceEffects {
     }
 
     /**
-     * Returns the partition there, which has a leader.
+     * Returns the source's partition, which has a leader.
      *
      * @throws CompletionException of an {@link EffectFailure}
      */
@@ -121,8 +121,8 @@ final class SourceEffects {
     }
 
     /**
-     * For an answer about a topic whose id was confirmed just before: a broker that does not know the id yet is no sign that
-     * the topic is another.
+     * Maps an error about a topic whose id was just confirmed. A broker that does not know the id yet is no evidence that the topic was
+     * recreated.
      */
     static EffectFailure refused(Errors error, String text) {
         FailureCode code = PartitionFailures.ofSource(error);
@@ -190,7 +190,9 @@ final class SourceEffects {
         });
     }
 
-    /** The epoch of what follows a cut: of the first source batch there, without one the source's leader epoch. */
+    /**
+     * Returns the leader epoch that follows a truncation: that of the first source batch at that offset, or else the source's leader epoch.
+     */
     CompletableFuture<Integer> nextEpoch(MirrorPartition partition, long offset) {
         return source(partition)
                 .thenCompose(source -> source.topic(partition).thenCompose(topic -> {
@@ -209,7 +211,7 @@ final class SourceEffects {
 
     /**
      * Compares the end of the local log with a source whose leader epochs reach it. A new leader withholds batches above its high
-     * watermark, so this fails until that has reached the local log end: a withheld batch must not pass for a deleted one.
+     * watermark, so this fails until that has reached the local log end: a withheld batch must not be mistaken for a deleted one.
      */
     CompletableFuture<LastBatch> lastBatch(MirrorPartition partition) {
         return compareBelow(partition, Effect.CompareTail.LOG_END).thenCompose(last -> {

@@ -31,12 +31,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the source's own state topic: where it stopped to mirror from us, and by which mirrors it has its topics. Only
- * what its metadata denies, or what belongs to Kafka, is absent; whatever cannot be read is {@link SourcePosition.Unreadable}
- * (hazards.md#full-copy-after-a-drill). Thread-safe.
+ * Reads the source's own state topic, to learn where the source stopped mirroring from this cluster and through which mirrors it received
+ * its topics. The topic counts as absent only if the source's metadata reports it as missing or it belongs to Kafka; any read failure is
+ * {@link SourcePosition.Unreadable} (hazards.md#full-copy-after-a-drill). Thread-safe.
  */
 final class SourcePositions implements AutoCloseable {
-    /** Unused for that long at least: one reader serves all partitions that prepare together. */
+    /** The minimum idle time before the reader is closed, so that one reader serves all partitions that prepare together. */
     private static final long KEEP_OPEN_S = 60;
 
     private final StateTopicConfig config;
@@ -50,7 +50,7 @@ final class SourcePositions implements AutoCloseable {
     private boolean closed;
 
     /**
-     * Makes a reader.
+     * Creates a reader.
      *
      * @param config of the source's state topic
      * @param ownClusterId of the destination
@@ -69,7 +69,7 @@ final class SourcePositions implements AutoCloseable {
     }
 
     /**
-     * Reads by which mirrors the source has topics; none if it has no state topic.
+     * Reads the mirrors through which the source received its topics; none if it has no state topic.
      *
      * @return fails if that cannot be read
      */
@@ -108,7 +108,7 @@ final class SourcePositions implements AutoCloseable {
         CompletableFuture<ClusterMetadata> greeted =
                 metadata.send(client, () -> client.metadata(TopicSelection.names(config.stateTopic())));
         CompletableFuture<?> unused = greeted.exceptionally(refused -> {
-            // The reader would go on to connect, and to log in, by itself.
+            // The reader would otherwise keep reconnecting and authenticating automatically.
             disconnect();
             return null;
         });
@@ -159,7 +159,7 @@ final class SourcePositions implements AutoCloseable {
                         || known.reason() == Reason.NOT_FOUND);
     }
 
-    /** The reader has connections of its own, which may have led elsewhere when it was opened. */
+    /** The reader has its own connections, which may have reached another cluster when it was opened. */
     private void requireSame(@Nullable String clusterId, StateTopic topic, CompletableFuture<StateTopic> opening) {
         if (clusterId != null && !clusterId.equals(topic.clusterId())) {
             drop(opening);
@@ -198,13 +198,13 @@ final class SourcePositions implements AutoCloseable {
         return opening;
     }
 
-    /** A topic that was deleted and made again is another one. */
+    /** A deleted and recreated topic is a different topic. */
     private static boolean isUsable(CompletableFuture<StateTopic> opening) {
         return !opening.isCompletedExceptionally()
                 && (!opening.isDone() || opening.join().health().state() != Health.State.LOST);
     }
 
-    /** Whoever asks again and again keeps it open: reading it anew each time costs more. */
+    /** Repeated requests keep the reader open, because rereading the topic each time costs more. */
     private synchronized void dropUnused(CompletableFuture<StateTopic> opening) {
         long before = uses;
         CompletableFuture.delayedExecutor(KEEP_OPEN_S, TimeUnit.SECONDS).execute(() -> {

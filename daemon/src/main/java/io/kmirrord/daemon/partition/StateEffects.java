@@ -38,8 +38,8 @@ final class StateEffects {
     }
 
     /**
-     * Writes a state until it is acknowledged. Never completes when that cannot be any more (fenced, lost, closed): the daemon
-     * stops acting then, and what waits here is abandoned.
+     * Writes a state, and retries until it is acknowledged. Never completes if that has become impossible (fenced, lost, closed): the
+     * daemon then stops acting, and the waiting effects are abandoned.
      */
     CompletableFuture<Optional<Event>> persist(MirrorPartition partition, Effect.PersistState effect) {
         CompletableFuture<Optional<Event>> done = new CompletableFuture<>();
@@ -101,7 +101,7 @@ final class StateEffects {
     }
 
     private static void later(long delayMs, Runnable task) {
-        // On the timer's own thread: tasks do not block, and thousands of partitions come at once.
+        // On the timer's own thread: tasks do not block, and thousands of partitions arrive simultaneously.
         CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS, Runnable::run)
                 .execute(task);
     }
@@ -121,7 +121,7 @@ final class StateEffects {
                                 .toList()))
                 .whenComplete((nothing, problem) -> {
                     if (problem != null && !isFinal(problem)) {
-                        // The next state of this partition tries again.
+                        // The next state of this partition retries.
                         LOG.debug("{}: older states were not tombstoned: {}", id, problem.getMessage());
                     }
                 });

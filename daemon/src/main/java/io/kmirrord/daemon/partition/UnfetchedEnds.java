@@ -21,7 +21,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Reads the source's end offsets of one mirror's partitions that are paused, failed or in a drill. No fetch reports them, and the loss of a
- * failover is counted from them once the source is gone. Confined to the shard's queue.
+ * failover is counted from them once the source is lost. Confined to the shard's queue.
  */
 final class UnfetchedEnds {
     private final EventQueue queue;

@@ -22,11 +22,11 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The mirrors by which a cluster has its topics, as its own state topic says: each cluster writes down what its sources say,
- * so that a ring of any length is found where it would close (KIP-1279 section 17). Pure.
+ * Computes the mirrors through which a cluster received its topics, from its own state topic. Each cluster records the lineage that its
+ * sources report, so that a cycle of any length is detected where it would close (KIP-1279 section 17). Pure.
  */
 final class Upstream {
-    /** Nobody chains that many clusters; a ring that had formed would grow for ever otherwise. */
+    /** No real chain has that many clusters. Without a limit, the chain of an existing cycle would grow indefinitely. */
     static final int MAX_HOPS = 16;
 
     private static final Set<StateName> PREPARED = EnumSet.of(
@@ -40,11 +40,11 @@ final class Upstream {
     private Upstream() {}
 
     /**
-     * Returns the hops above topics, the cluster's own mirror first; topics that it has of its own are left out, and so are
-     * those whose mirror was never prepared: one that is refused because it would close a ring does no harm to the others.
+     * Returns the upstream hops of topics, the cluster's own mirror first. Topics that originate on the cluster are omitted. So are those
+     * whose mirror was never prepared, so that a mirror that is rejected for closing a cycle does not affect the others.
      *
      * @param view of that cluster's state topic
-     * @param asking id of the cluster that asks, at which a chain ends, so that none goes round
+     * @param asking id of the requesting cluster, at which a chain ends, so that no chain loops
      * @param topics by name, with the id that they must have
      */
     static Map<String, List<Hop>> of(StateView view, String asking, Map<String, UUID> topics) {
@@ -64,7 +64,7 @@ final class Upstream {
         return hops == 0 ? chain : chain.subList(0, hops);
     }
 
-    /** Mirrors of which a partition has records from the source, by topic. */
+    /** Returns the mirrors that have a partition with records from the source, by topic. */
     private static Map<UUID, Set<String>> prepared(StateView view) {
         Map<UUID, Set<String>> prepared = new HashMap<>();
         for (PartitionId id : view.partitions()) {
@@ -102,7 +102,7 @@ final class Upstream {
         return chains;
     }
 
-    /** Returns the mirrors from the first hop to the one that copies from a cluster; empty if none does. */
+    /** Returns the mirrors from the first hop to the one that replicates from a cluster; empty if none does. */
     static List<String> ring(List<Hop> chain, String clusterId) {
         List<String> mirrors = new ArrayList<>();
         for (Hop hop : chain) {

@@ -7,13 +7,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds source configs that shorten retention and are not applied here yet. Pure. */
+/** Finds source configs that shorten retention and are not applied on the destination yet. Pure. */
 final class WaitingSettings {
     private static final Set<String> RETENTION = Set.of("cleanup.policy", "retention.bytes", "retention.ms");
 
     private WaitingSettings() {}
 
-    /** Returns when the newest of them was first seen, by topic: until that is due, what the source removes may be a mistake. */
+    /** Returns when the newest such config was first seen, by topic. Until that config is due, the source's deletions may be a mistake. */
     static Map<String, Long> of(StateView view, String mirror) {
         Map<String, Long> since = new HashMap<>();
         view.configSyncs(mirror).forEach((key, sync) -> {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Tells lasting faults from those of a restart or an election. Confined to one thread; time is an argument. */
+/** Distinguishes persistent faults from those caused by a restart or an election. Confined to one thread; time is an argument. */
 final class FaultHistory {
     /** Kafka reports a dead broker after 9 s by default, and about twice as late if it was the active controller. */
     private static final long LASTING_NS = Duration.ofSeconds(30).toNanos();
@@ -25,7 +25,7 @@ final class FaultHistory {
 
     private Map<Key, Long> sinceNs = Map.of();
 
-    /** Takes the failures of a rehearsal. A fault lasts if every rehearsal has had it since one that started at least 30 s earlier. */
+    /** Records the failures of a rehearsal. A fault lasts if every rehearsal has had it since one that started at least 30 s earlier. */
     List<Rehearsal.Fault> next(List<Failed> failures, long startNs) {
         Map<Key, Long> present = new HashMap<>();
         List<Rehearsal.Fault> faults = new ArrayList<>();

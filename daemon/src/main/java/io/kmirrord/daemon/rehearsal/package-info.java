@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Tests what a failover needs from the destination, over new connections and without writing a record.
+ * Tests the destination's prerequisites for a failover, over new connections and without writing a record.
  *
  * <p>Threads: rehearsals block, and run on kmirrord-rehearsal, for which no stop waits.
  */

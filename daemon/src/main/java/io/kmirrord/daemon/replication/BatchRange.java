@@ -4,7 +4,7 @@ package io.kmirrord.daemon.replication;
 /**
  * The whole batches of one fetch, without their bytes. At least one batch.
  *
- * @param baseOffset of the first batch: below the offset requested where that lies inside a batch
+ * @param baseOffset of the first batch: below the requested offset if that is inside a batch
  * @param firstLastOffset last offset of the first batch
  * @param nextOffset offset after the last batch
  * @param highestEpoch highest leader epoch of a batch
@@ -14,10 +14,10 @@ package io.kmirrord.daemon.replication;
  */
 public record BatchRange(
         long baseOffset, long firstLastOffset, long nextOffset, int highestEpoch, int lastEpoch, int bytes, int count) {
-    /** No log of a real source comes there; above it offsets could not be added up any more. */
+    /** No real source log reaches this offset. Above it, sums of offsets could overflow. */
     public static final long MOST_OFFSET = 1L << 60;
 
-    /** Returns whether a log may begin or end there. Sources report -1 where they do not know. */
+    /** Returns whether a log may start or end at an offset. Sources report -1 for an unknown offset. */
     public static boolean isOffset(long offset) {
         return offset >= 0 && offset <= MOST_OFFSET;
     }

@@ -10,7 +10,7 @@ import io.kmirrord.statemachine.Tail;
 import io.kmirrord.statemachine.decision.FailureCode;
 import java.util.random.RandomGenerator;
 
-/** Decides the steps of a copy from BEGIN to the first fetch. Pure. */
+/** Decides the steps of replication from BEGIN to the first fetch. Pure. */
 final class BeginRules {
     private final Recovery recovery;
 
@@ -122,12 +122,13 @@ final class BeginRules {
                 ? "the source has no leader epoch at or below " + log.lastEpoch()
                 : "leader epoch " + epoch + " ends at offset " + endOffset + " on the source";
         String what = source + ", but the destination has epoch " + log.lastEpoch() + " up to offset " + log.end();
-        // Where they part at the first offset of the copy, the source has lost all of it: no election does that.
+        // If the logs diverge at the mirror partition's first offset, the source has lost all of its records, which no
+        // election causes.
         Divergence kind = endOffset <= log.start() ? Divergence.SHORTER : Divergence.EPOCHS;
         return recovery.end(head, new CopyReport.Diverged(kind, what, endOffset, epoch), what);
     }
 
-    /** Reached when an offset was out of range at the source. */
+    /** Reached when an offset was out of range on the source. */
     private CopyStep offsetsListed(Beginning state, CopyEvent.OffsetsListed offsets, RandomGenerator random) {
         Head head = state.head();
         LogEnd log = state.log();

@@ -15,9 +15,9 @@ public final class Blockers {
     private Blockers() {}
 
     /**
-     * Judges.
+     * Returns the partition's status according to the source's view.
      *
-     * @param clusterId of the source that this generation copied from, null if it copied from none yet
+     * @param clusterId of the source that this generation has replicated from; null if it has not replicated yet
      */
     public static SourceStatus status(
             TopicIdPartition partition, String topic, @Nullable String clusterId, SourceView view) {

@@ -28,17 +28,16 @@ import org.jspecify.annotations.Nullable;
  *   <li><em>catch-up</em>, for partitions that start or lag. Its requests wait 20 ms at most, so a partition can always join it;
  *   <li><em>active</em>, for partitions that are up to date and had records recently;
  *   <li><em>idle</em>, for the others, because the source visits every partition of a session for each request.
- * </ul>
- * The last two are shared by all shards, fetch in {@linkplain FetchRounds rounds}, and their requests can wait for
- * {@code fetch.max.wait.ms}. A partition can join them only between two requests, and is fetched in another lane until then. Where limits
- * hold a partition back, it is in no lane until its turn. Confined to the shard's queue.
+ * </ul> The last two are shared by all shards, fetch in {@linkplain FetchRounds rounds}, and their requests can wait for
+ * {@code fetch.max.wait.ms}. A partition can join them only between two requests, and is fetched in another lane until then. While limits
+ * delay a partition, it is in no lane until its turn. Confined to the shard's queue.
  */
 public final class BrokerFetcher implements AutoCloseable {
     private static final int CATCH_UP_WAIT_MS = 20;
     private static final Duration UNCHANGED_EVERY = Duration.ofSeconds(1);
 
     private final Map<TopicIdPartition, Place> places = new HashMap<>();
-    /** Those that wait for their turn. */
+    /** The partitions that wait for their turn. */
     private final Map<TopicIdPartition, FetchTarget> held = new HashMap<>();
 
     private final Membership catchUp;
@@ -54,7 +53,7 @@ public final class BrokerFetcher implements AutoCloseable {
     private final Runnable onInterruption;
     /** An interruption was reported, and the broker has not responded since. */
     private boolean interrupted;
-    /** Of the last response in any lane or to a read-ahead; null if there was none since the last interruption. */
+    /** The connection of the last response in any lane or to a read-ahead; null if there was none since the last interruption. */
     private @Nullable BrokerConnection lastConnection;
 
     private boolean pumping;
@@ -64,7 +63,7 @@ public final class BrokerFetcher implements AutoCloseable {
     private static final class Place {
         /** Null between two fetches. */
         private @Nullable FetchTarget target;
-        /** Of the current or the last fetch. */
+        /** The lane membership of the current or last fetch. */
         private Membership in;
         /** The time of the last records that were not part of a catch-up. */
         private @Nullable Long recordsNanos;
@@ -77,9 +76,9 @@ public final class BrokerFetcher implements AutoCloseable {
     }
 
     /**
-     * Makes a fetcher; nothing is connected before the first fetch.
+     * Creates a fetcher; nothing is connected before the first fetch.
      *
-     * @param refresh asks for source metadata; called when the broker cannot be reached
+     * @param refresh requests source metadata; called when the broker cannot be reached
      * @param onInterruption called on the queue when the broker may have been restarted, before any data that it returned since
      */
     public BrokerFetcher(
@@ -110,7 +109,7 @@ public final class BrokerFetcher implements AutoCloseable {
         memberships.forEach(each -> each.lane.join(each));
     }
 
-    /** Wants data; replaces what was wanted of the partition before. */
+    /** Requests data for a partition, replacing its previous fetch target. */
     public void fetch(FetchTarget target) {
         leave(target.position().partition());
         if (!ahead.take(target)) {
@@ -192,7 +191,7 @@ public final class BrokerFetcher implements AutoCloseable {
         return nanos != null && System.nanoTime() - nanos < time.toNanos();
     }
 
-    /** Wants no more of a partition; an answer under way is thrown away. Unknown ones are ignored. */
+    /** Stops fetching a partition, and discards a response in flight. Unknown partitions are ignored. */
     public void stop(TopicIdPartition partition) {
         ahead.stop(partition);
         leave(partition);
@@ -214,7 +213,7 @@ public final class BrokerFetcher implements AutoCloseable {
                 .plusMillis(rounds.interval().millis());
     }
 
-    /** Gives back memory of copies that stand still; to be called again and again. */
+    /** Releases the memory of stalled partitions. To be called periodically. */
     void expire() {
         ahead.expire();
     }
@@ -225,7 +224,7 @@ public final class BrokerFetcher implements AutoCloseable {
         pace.spent(bytes - target.countedBytes(), target.farBehind(), target.allowance());
     }
 
-    /** Sends once for all that the events at hand want. */
+    /** Sends one request for all fetches that the pending events add. */
     private void pumpSoon() {
         if (!pumping) {
             pumping = true;
@@ -248,7 +247,7 @@ public final class BrokerFetcher implements AutoCloseable {
     /** This fetcher's part in a lane. */
     private final class Membership implements FetchLane.Member {
         private final FetchLane lane;
-        /** Partitions of other lanes that move here before the next request. */
+        /** Partitions of other lanes that move to this lane before the next request. */
         private final Set<Place> joining = new LinkedHashSet<>();
 
         private final CpuShare share = new CpuShare();
@@ -260,7 +259,7 @@ public final class BrokerFetcher implements AutoCloseable {
             this.lane = lane;
         }
 
-        /** Moves a partition here from any other lane, if this lane accepts it now. */
+        /** Moves a partition to this lane from any other lane, if this lane accepts it now. */
         private boolean admit(Place place, FetchTarget target) {
             if (!lane.offer(this, target)) {
                 return false;
@@ -303,7 +302,8 @@ public final class BrokerFetcher implements AutoCloseable {
                 try {
                     (closed ? ifClosed : work).run();
                 } finally {
-                    // Behind the events that the work posted: under a limit, they return its partitions to the lane.
+                    // Runs after the events that the work posted: under a limit, they return its partitions to the
+                    // lane.
                     if (!queue.post(lane::processed)) {
                         lane.processed();
                     }
@@ -380,7 +380,7 @@ public final class BrokerFetcher implements AutoCloseable {
         private void reportUnchanged() {
             for (FetchLane.Unchanged each : lane.unchanged(this)) {
                 Place place = places.get(each.target().position().partition());
-                // A listener that was called before may have changed what is wanted.
+                // An earlier listener may have changed the fetch target.
                 if (place != null && each.target().equals(place.target) && each.highWatermark() >= 0) {
                     if (this == active) {
                         sendHome(place);

@@ -25,17 +25,17 @@ public final class FakeAccounts implements ClusterAccounts {
         users.put(name, List.of(mechanisms));
     }
 
-    /** What questions for quotas fail with; null: none. */
+    /** Sets the exception that quota requests fail with; null for none. */
     public synchronized void failQuotas(@Nullable RuntimeException reason) {
         quotaFailure = reason;
     }
 
-    /** What questions for users fail with; null: none. */
+    /** Sets the exception that user requests fail with; null for none. */
     public synchronized void failUsers(@Nullable RuntimeException reason) {
         userFailure = reason;
     }
 
-    /** No question is answered from now on. */
+    /** Stops responding to requests. */
     public synchronized void fallSilent() {
         silent = true;
     }

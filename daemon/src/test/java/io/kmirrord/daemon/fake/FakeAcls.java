@@ -41,12 +41,12 @@ public final class FakeAcls implements ClusterAcls {
         this.clusterId = clusterId;
     }
 
-    /** One that allows reading a topic. */
+    /** Returns an ACL that allows reading a topic. */
     public static AclBinding read(String topic, String principal) {
         return acl(ResourceType.TOPIC, topic, principal, AclOperation.READ, AclPermissionType.ALLOW);
     }
 
-    /** One of a literal pattern, from every host. */
+    /** Returns an ACL with a literal pattern, for all hosts. */
     public static AclBinding acl(
             ResourceType type, String name, String principal, AclOperation operation, AclPermissionType permission) {
         return new AclBinding(
@@ -54,17 +54,17 @@ public final class FakeAcls implements ClusterAcls {
                 new AccessControlEntry(principal, "*", operation, permission));
     }
 
-    /** Adds some, as an operator does. */
+    /** Adds ACLs, as an operator would. */
     public synchronized void put(AclBinding... some) {
         acls.addAll(List.of(some));
     }
 
-    /** Removes some, as an operator does. */
+    /** Removes ACLs, as an operator would. */
     public synchronized void take(AclBinding... some) {
         List.of(some).forEach(acls::remove);
     }
 
-    /** What there is. */
+    /** Returns the current ACLs. */
     public synchronized Set<AclBinding> present() {
         return Set.copyOf(acls);
     }
@@ -78,42 +78,42 @@ public final class FakeAcls implements ClusterAcls {
         clusterId = id;
     }
 
-    /** Refuses to tell ACLs from now on; null: tells them again. */
+    /** Rejects further requests to describe ACLs; null accepts them again. */
     public synchronized void refuse(@Nullable AclRefusal refusal) {
         unreadable = refusal;
     }
 
-    /** Refuses to tell users from now on. */
+    /** Rejects further requests to describe users. */
     public synchronized void refuseUsers(AclRefusal refusal) {
         unreadableUsers = refusal;
     }
 
-    /** Returns whether it matches ACLs for ranges of addresses. */
+    /** Sets whether the cluster matches ACLs for address ranges. */
     public synchronized void matchesRanges(boolean matches) {
         ranges = matches;
     }
 
-    /** Whether it says that changes are allowed. */
+    /** Sets whether the cluster reports that changes are allowed. */
     public synchronized void mayAlter(boolean may) {
         mayAlter = may;
     }
 
-    /** Refuses all changes from now on; null: none. */
+    /** Rejects all further changes; null accepts them again. */
     public synchronized void refuseChanges(@Nullable AclRefusal refusal) {
         unalterable = refusal;
     }
 
-    /** Refuses to change one from now on. */
+    /** Rejects further changes of one ACL. */
     public synchronized void refuseChange(AclBinding acl, AclRefusal refusal) {
         refused.put(acl, refusal);
     }
 
-    /** What every question fails with; null: none. */
+    /** Sets the exception that every request fails with; null for none. */
     public synchronized void fail(@Nullable RuntimeException reason) {
         failure = reason;
     }
 
-    /** Done each time that ACLs are requested, after the answer is made. */
+    /** Sets an action that runs on each request for ACLs, after the response is built. */
     public synchronized void onRead(Runnable what) {
         asked = what;
     }

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** Admin side of a source in memory. Thread-safe by one lock. */
+/** The admin interface of a source in memory. Thread-safe by one lock. */
 public final class FakeAdmin implements SourceAdmin {
     private final FakeGroups groups = new FakeGroups();
     private String clusterId = "source";
@@ -49,7 +49,7 @@ public final class FakeAdmin implements SourceAdmin {
         return groups;
     }
 
-    /** Its share groups. */
+    /** Returns the source's share groups. */
     public FakeGroups fakeShares() {
         return shares;
     }
@@ -59,7 +59,7 @@ public final class FakeAdmin implements SourceAdmin {
         forgotten++;
     }
 
-    /** How often its brokers were to be forgotten. */
+    /** Returns how often the source's brokers were forgotten. */
     public synchronized int forgotten() {
         return forgotten;
     }
@@ -68,7 +68,7 @@ public final class FakeAdmin implements SourceAdmin {
         producers.put(partition, List.of(text));
     }
 
-    /** Its ACLs. */
+    /** Returns the source's ACLs. */
     public FakeAcls fakeAcls() {
         return acls;
     }
@@ -78,12 +78,12 @@ public final class FakeAdmin implements SourceAdmin {
         return new SourceAcls(acls, SourcePolicy.EVERYTHING);
     }
 
-    /** The configs of its topics. */
+    /** Returns the source's topic configs. */
     public FakeConfigs fakeConfigs() {
         return configs;
     }
 
-    /** Its quotas and users. */
+    /** Returns the source's quotas and users. */
     public FakeAccounts fakeAccounts() {
         return accounts;
     }
@@ -93,7 +93,7 @@ public final class FakeAdmin implements SourceAdmin {
         return accounts;
     }
 
-    /** What it says that it is; first "source". */
+    /** Sets the reported cluster id, which is initially "source". */
     public synchronized void clusterId(String id) {
         clusterId = id;
     }
@@ -143,6 +143,6 @@ public final class FakeAdmin implements SourceAdmin {
 
     @Override
     public void close() {
-        // Nothing is open.
+        // There is nothing to close.
     }
 }

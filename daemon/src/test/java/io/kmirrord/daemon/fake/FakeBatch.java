@@ -3,7 +3,7 @@ package io.kmirrord.daemon.fake;
 
 import java.nio.ByteBuffer;
 
-/** A record batch of format 2 with a payload that stands for records. The checksum is left 0: nobody here reads it. */
+/** A v2 record batch with a placeholder payload. The checksum stays 0, because these tests do not read it. */
 public record FakeBatch(long baseOffset, int records, int epoch, int payloadBytes, byte magic) {
     private static final int HEADER = 61;
     private static final int RECORD_COUNT = 57;

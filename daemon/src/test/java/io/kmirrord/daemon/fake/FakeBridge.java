@@ -22,8 +22,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bridge in memory. Answers on the calling thread. Partitions are logs with token, end and high watermark; a rule may
- * answer or refuse first. Thread-safe by one lock.
+ * A bridge in memory. Responds on the calling thread. Partitions are logs with a token, an end offset and a high watermark. A rule can
+ * respond to or reject a request first. Thread-safe by one lock.
  */
 public final class FakeBridge implements BridgeClient {
     private final Map<TopicIdPartition, FakeLog> logs = new HashMap<>();
@@ -39,7 +39,7 @@ public final class FakeBridge implements BridgeClient {
         obstacle = result;
     }
 
-    /** Each request is shown to the rule first: a Response, an Exception, or null for the ordinary answer. */
+    /** Sets a rule that sees each request first, and returns a Response, an Exception, or null for the default response. */
     public synchronized void rule(Function<Request, @Nullable Object> first) {
         rule = first;
     }
@@ -120,7 +120,7 @@ public final class FakeBridge implements BridgeClient {
         return stopping(request);
     }
 
-    /** What a stop asks for. */
+    /** Handles the requests of a stop. */
     private Response stopping(Request request) throws BridgeException {
         if (request instanceof Request.Await await) {
             return log(await.partition()).awaited();
@@ -155,7 +155,7 @@ public final class FakeBridge implements BridgeClient {
         return hello == null ? new CompletableFuture<>() : CompletableFuture.completedFuture(hello);
     }
 
-    /** The answer to HELLO; null: not connected. */
+    /** Sets the response to HELLO; null means not connected. */
     public synchronized void hello(Response.@Nullable Hello answer) {
         hello = answer;
     }
@@ -167,6 +167,6 @@ public final class FakeBridge implements BridgeClient {
 
     @Override
     public void close() {
-        // Nothing is held.
+        // There is nothing to close.
     }
 }

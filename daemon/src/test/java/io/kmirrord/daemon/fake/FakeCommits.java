@@ -29,7 +29,7 @@ public final class FakeCommits implements GroupCommits {
     private Runnable beforeCommit = () -> {};
     private Set<String> denied = Set.of();
 
-    /** @param holder who holds the id, shared by all that want it */
+    /** @param holder the current owner of the id, shared by all competing instances */
     public FakeCommits(FakeGroups groups, AtomicReference<Object> holder) {
         this.groups = groups;
         this.holder = holder;
@@ -40,12 +40,12 @@ public final class FakeCommits implements GroupCommits {
         beforeCommit = event;
     }
 
-    /** Has the coordinator forget the id until it is taken again. */
+    /** Expires the id on the coordinator until it is acquired again. */
     public synchronized void expire() {
         expired = true;
     }
 
-    /** Refuses commits of groups from now on, as of ones that may not be written. */
+    /** Rejects further commits of these groups, as if the permission were missing. */
     public synchronized void deny(Set<String> groups) {
         denied = Set.copyOf(groups);
     }

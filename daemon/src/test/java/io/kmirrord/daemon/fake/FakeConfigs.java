@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Topic configs of a cluster in memory. A topic without an entry has no configs of its own. Thread-safe by one lock. */
 public final class FakeConfigs implements ClusterConfigs {
-    /** What a cluster knows and has where a topic has nothing of its own. */
+    /** The configs that the cluster supports, with the defaults that apply unless a topic overrides them. */
     public static final Map<String, String> INHERITED = Map.ofEntries(
             Map.entry("retention.ms", "604800000"),
             Map.entry("retention.bytes", "-1"),
@@ -53,17 +53,17 @@ public final class FakeConfigs implements ClusterConfigs {
         }
     }
 
-    /** Sets what holds where a topic has nothing of its own, as brokers' configs do. */
+    /** Sets the default that applies unless a topic overrides it, like a broker config. */
     public synchronized void inherit(String key, String value) {
         inherited.put(key, value);
     }
 
-    /** What a topic has of its own. */
+    /** Returns a topic's overrides. */
     public synchronized Map<String, String> own(String topic) {
         return Observations.saw("configs of " + topic, Map.copyOf(own.getOrDefault(topic, Map.of())));
     }
 
-    /** Refuses to tell a topic's configs from now on; null: tells them again. */
+    /** Rejects further requests to describe a topic's configs; null accepts them again. */
     public synchronized void refuse(String topic, @Nullable ConfigRefusal refusal) {
         if (refusal == null) {
             refusals.remove(topic);
@@ -72,17 +72,17 @@ public final class FakeConfigs implements ClusterConfigs {
         }
     }
 
-    /** Refuses to change a topic's configs from now on. */
+    /** Rejects further changes of a topic's configs. */
     public synchronized void refuseChanges(String topic, ConfigRefusal refusal) {
         refusedChanges.put(topic, refusal);
     }
 
-    /** Refuses any change that sets a key. */
+    /** Rejects any change that sets a key. */
     public synchronized void refuseKey(String key, String text) {
         refusedKeys.put(key, text);
     }
 
-    /** What every question fails with; null: none. */
+    /** Sets the exception that every request fails with; null for none. */
     public synchronized void fail(@Nullable RuntimeException reason) {
         failure = reason;
     }

@@ -30,17 +30,17 @@ public final class FakeController {
         fences.put(id, Fence.parse("v1;" + text));
     }
 
-    /** Sets from which id on blocks are given. */
+    /** Sets the first producer id of the next block. */
     public synchronized void nextProducerId(long next) {
         nextProducerId = next;
     }
 
-    /** Sets what is wrong with the storage bridges of controllers. */
+    /** Sets the problems of the controllers' storage bridges. */
     public synchronized void unguarded(Map<Integer, String> problems) {
         unguarded = Map.copyOf(problems);
     }
 
-    /** Refuses all operations from now on; null: none. */
+    /** Rejects all further operations; null accepts them again. */
     public synchronized void refuse(@Nullable String why) {
         refusal = why;
     }

@@ -45,7 +45,7 @@ public final class FakeDestination implements DestinationAccess {
         controllers.addAll(voters);
     }
 
-    /** Makes or replaces a topic, all partitions on brokers 1, 2 and 3, led by the first. */
+    /** Creates or replaces a topic, with all partitions on brokers 1, 2 and 3 and led by the first. */
     public synchronized void topic(String name, UUID id, int partitions) {
         List<Partition> all = new ArrayList<>();
         for (int number = 0; number < partitions; number++) {
@@ -62,7 +62,7 @@ public final class FakeDestination implements DestinationAccess {
         topics.remove(name);
     }
 
-    /** What was asked of {@link #prefer}, in order. */
+    /** Returns the arguments of the calls to {@link #prefer}, in order. */
     public synchronized List<Map<TopicPartition, List<Integer>>> preferred() {
         return List.copyOf(preferred);
     }
@@ -72,7 +72,7 @@ public final class FakeDestination implements DestinationAccess {
         return topic == null ? 0 : topic.partitions().size();
     }
 
-    /** Nodes at addresses where nobody is. */
+    /** Returns nodes with unreachable addresses. */
     public static Nodes nodesOf(Set<Integer> registered, Set<Integer> voters) {
         Map<Integer, Endpoint> addresses = new HashMap<>();
         registered.forEach(broker -> addresses.put(broker, new Endpoint("broker-" + broker, 9092)));
@@ -91,12 +91,12 @@ public final class FakeDestination implements DestinationAccess {
         silent = Set.copyOf(silentVoters);
     }
 
-    /** What is wrong with brokers when they are to be drained; none: they are drained at once. */
+    /** Sets why brokers cannot be drained. If empty, they are drained immediately. */
     public synchronized void undrained(Map<Integer, Undrained> why) {
         undrained = Map.copyOf(why);
     }
 
-    /** What was asked of {@link #drainProducerIds}, in order. */
+    /** Returns the arguments of the calls to {@link #drainProducerIds}, in order. */
     public synchronized List<Long> drained() {
         return List.copyOf(drained);
     }
@@ -136,12 +136,12 @@ public final class FakeDestination implements DestinationAccess {
         return CompletableFuture.completedFuture(new Described(found, secret));
     }
 
-    /** Refuses to tell of a topic from now on, whether there is one or not. */
+    /** Rejects further requests to describe a topic, whether or not it exists. */
     public synchronized void hide(String topic) {
         unreadable.put(topic, "not authorized");
     }
 
-    /** Lets clients write, up to this offset. */
+    /** Simulates client writes up to an offset. */
     public synchronized void write(String topic, int partition, long end) {
         ends.put(new TopicPartition(topic, partition), end);
     }

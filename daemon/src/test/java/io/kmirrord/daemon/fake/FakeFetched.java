@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Counts itself as open until it is closed; the bytes are wiped then, so that a late reader is found out. */
+/** A fetched partition that counts as open until it is closed. Closing wipes its bytes, so that a late read is detected. */
 public final class FakeFetched implements FetchedPartition {
     private final FakeSource source;
     private final FetchPosition position;
@@ -21,7 +21,7 @@ public final class FakeFetched implements FetchedPartition {
     private final byte[] bytes;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** An answer of {@code source}, which counts it as open. */
+    /** Creates a response of {@code source}, which counts it as open. */
     public FakeFetched(FakeSource source, FetchPosition position, Errors error, long end, long start, byte[] bytes) {
         this.source = source;
         this.position = position;

@@ -44,7 +44,7 @@ public final class FakeGroups implements ClusterGroups {
     private int rangesAsked;
     private OffsetsLog offsetsLog = OffsetsLog.UNKNOWN;
 
-    /** What every question fails with; null: none. */
+    /** Sets the exception that every request fails with; null for none. */
     public synchronized void fail(@Nullable RuntimeException reason) {
         failure = reason;
     }
@@ -53,12 +53,12 @@ public final class FakeGroups implements ClusterGroups {
         kinds.put(group, kind);
     }
 
-    /** Makes a group one that has had members. */
+    /** Marks a group as having had members. */
     public synchronized void join(String group) {
         joined.add(group);
     }
 
-    /** Lists a group no more, as one that may not be described. */
+    /** Stops listing a group, as if it may not be described. */
     public synchronized void unlist(String group) {
         kinds.remove(group);
     }
@@ -81,12 +81,12 @@ public final class FakeGroups implements ClusterGroups {
         logs.put(partition, new LogRange(start, end));
     }
 
-    /** Makes the records from an offset on younger than any time that is requested; without it all are older. */
+    /** Makes the records from an offset onward newer than any requested timestamp. By default, all records are older. */
     public synchronized void young(TopicPartition partition, long from) {
         young.put(partition, from);
     }
 
-    /** Makes a log silent. */
+    /** Makes a partition stop responding. */
     public synchronized void noLog(TopicPartition partition) {
         logs.remove(partition);
     }
@@ -111,7 +111,7 @@ public final class FakeGroups implements ClusterGroups {
         denied.add(group);
     }
 
-    /** Makes a coordinator silent, whose groups are listed all the same; null: all tell theirs again. */
+    /** Makes a coordinator unresponsive while its groups are still listed; null makes all coordinators respond again. */
     public synchronized void problem(@Nullable String why) {
         if (why == null) {
             problems.clear();
@@ -128,7 +128,7 @@ public final class FakeGroups implements ClusterGroups {
         return kinds.get(group);
     }
 
-    /** How many questions for ranges there were. */
+    /** Returns the number of requests for offset ranges. */
     public synchronized int rangesAsked() {
         return rangesAsked;
     }
@@ -235,7 +235,7 @@ public final class FakeGroups implements ClusterGroups {
         return CompletableFuture.completedFuture(found);
     }
 
-    /** Makes a group one of a protocol that group configs apply to. */
+    /** Gives a group a protocol to which group configs apply. */
     public synchronized void configurable(String group) {
         configurable.add(group);
     }

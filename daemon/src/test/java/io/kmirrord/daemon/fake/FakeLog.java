@@ -21,7 +21,7 @@ public final class FakeLog {
     /** How far the high watermark lags behind the end. */
     private long lag;
 
-    /** What was appended. */
+    /** Returns the appended bytes. */
     public byte[] bytes() {
         return bytes.toByteArray();
     }
@@ -43,7 +43,7 @@ public final class FakeLog {
         lag = offsets;
     }
 
-    /** Of the leadership that is described. */
+    /** Sets the leader epoch that is reported. */
     public void leaderEpoch(int now) {
         leaderEpoch = now;
     }
@@ -61,7 +61,7 @@ public final class FakeLog {
         return new Response.Marked(at, end);
     }
 
-    /** Somebody else's BEGIN. */
+    /** Invalidates the token, as another client's BEGIN would. */
     public void killToken() {
         token++;
     }

@@ -22,11 +22,11 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** A session that answers as soon as there is data or an error, as long as a request is open. Locked by its source. */
+/** A fetch session that responds to its pending request as soon as there is data or an error. Locked by its source. */
 final class FakeSession implements FetchSession {
     private final FakeSource source;
     private final Map<TopicIdPartition, FetchPosition> positions = new LinkedHashMap<>();
-    /** The end that was answered last, by partition: without data, one is named only when it differs (KIP-227). */
+    /** The last reported end offset of each partition. A partition without data is included only if that offset changed (KIP-227). */
     private final Map<TopicIdPartition, Long> ends = new HashMap<>();
 
     private @Nullable CompletableFuture<FetchResult> waiting;
@@ -82,7 +82,7 @@ final class FakeSession implements FetchSession {
         }
     }
 
-    /** The request under way fails, if failures are due. */
+    /** Fails the request in flight, if failures are due. */
     void breakOff() {
         synchronized (source) {
             if (waiting != null && source.takeFailure()) {
@@ -95,7 +95,7 @@ final class FakeSession implements FetchSession {
         return waiting == null ? Set.of() : Set.copyOf(positions.keySet());
     }
 
-    /** Answers the open request if there is something to tell. */
+    /** Completes the pending request if there is anything to report. */
     void wake() {
         synchronized (source) {
             CompletableFuture<FetchResult> open = waiting;
@@ -111,7 +111,7 @@ final class FakeSession implements FetchSession {
         }
     }
 
-    /** The time of the open request is over: it is answered, with the partitions whose end is another than before. */
+    /** Times out the pending request, and responds with the partitions whose end offset has changed. */
     void expire() {
         synchronized (source) {
             CompletableFuture<FetchResult> open = waiting;
@@ -131,7 +131,7 @@ final class FakeSession implements FetchSession {
         }
     }
 
-    /** Answers the open request as a broker does when the client exceeds its quota. */
+    /** Responds to the pending request as a broker does when the client exceeds its quota. */
     void throttle() {
         synchronized (source) {
             CompletableFuture<FetchResult> open = waiting;

@@ -49,7 +49,7 @@ public final class FakeSource implements WireClient {
 
     private final AtomicInteger readsAhead = new AtomicInteger();
     private final AtomicInteger closed = new AtomicInteger();
-    /** That answers say they took. */
+    /** The round-trip time that responses report. */
     volatile long roundTripNanos;
 
     private volatile int spareSlices = Integer.MAX_VALUE;
@@ -81,7 +81,7 @@ public final class FakeSource implements WireClient {
         sessions.forEach(FakeSession::wake);
     }
 
-    /** Deletes a topic's log and puts another in its place between two requests: no waiting request is answered by that. */
+    /** Replaces a topic's log between two requests, without completing any pending request. */
     public synchronized void recreate(TopicPartition partition, List<FakeBatch> log) {
         starts.remove(partition);
         logs.put(partition, new ArrayList<>(log));
@@ -103,7 +103,7 @@ public final class FakeSource implements WireClient {
         }
     }
 
-    /** Fetches below an offset are not authorized from now on, as if the right was taken away after those from there on. */
+    /** Denies further fetches below an offset, as if the permission was revoked after the later offsets were fetched. */
     public synchronized void denyBelow(TopicPartition partition, long offset) {
         denied.put(partition, offset);
         sessions.forEach(FakeSession::wake);
@@ -128,7 +128,7 @@ public final class FakeSource implements WireClient {
         return agent.apply(brokerId, payload);
     }
 
-    /** What metadata is refused with from now on; null: it is answered. */
+    /** Sets the exception for further metadata requests; null lets them succeed. */
     public synchronized void refuseMetadata(@Nullable WireException reason) {
         refusal = reason;
     }
@@ -138,12 +138,12 @@ public final class FakeSource implements WireClient {
         epochError = error;
     }
 
-    /** The next question for metadata is answered by this future. */
+    /** Sets the future that completes the next metadata request. */
     public synchronized void holdMetadata(CompletableFuture<ClusterMetadata> answer) {
         held = answer;
     }
 
-    /** Returns whether a request used the answer of {@link #holdMetadata}. */
+    /** Returns whether a request used the response of {@link #holdMetadata}. */
     public synchronized boolean askedWhatIsHeld() {
         return held == null;
     }
@@ -158,7 +158,7 @@ public final class FakeSource implements WireClient {
         sessions.forEach(FakeSession::throttle);
     }
 
-    /** Fetches are not answered any more, as on a line that is busy; everything else is. */
+    /** Stops responding to fetches, as on a saturated connection. Other requests still get responses. */
     public synchronized void stall() {
         stalled = true;
     }
@@ -177,29 +177,29 @@ public final class FakeSource implements WireClient {
         return false;
     }
 
-    /** Partitions that each session with an open request requested. */
+    /** Returns the partitions of each session that has a pending request. */
     public synchronized Set<Set<TopicIdPartition>> fetched() {
         Set<Set<TopicIdPartition>> fetched = new HashSet<>();
         sessions.forEach(session -> fetched.add(session.asked()));
         return fetched;
     }
 
-    /** Answers say from now on that they took so long. */
+    /** Sets the round-trip time that further responses report. */
     public void roundTrip(Duration time) {
         roundTripNanos = time.toNanos();
     }
 
-    /** Refuses fetches outside of sessions from now on while so many slices are open, as if there was no spare memory. */
+    /** Rejects sessionless fetches while this many slices are open, as if there were no spare memory. */
     public void spare(int slices) {
         spareSlices = slices;
     }
 
-    /** Answers fetches outside of sessions without partitions from now on, as a broker does while a client is over its quota. */
+    /** Responds to further sessionless fetches without partitions, as a broker does while a client exceeds its quota. */
     public void overQuota() {
         overQuota = true;
     }
 
-    /** Fetches outside of sessions so far. */
+    /** Returns the number of sessionless fetches so far. */
     public int readsAhead() {
         return readsAhead.get();
     }
@@ -282,7 +282,7 @@ public final class FakeSource implements WireClient {
                 if (overQuota) {
                     session.expire();
                 }
-                // In another order than requested.
+                // Responds out of order.
                 long delayMs = position.fetchOffset() % 7;
                 return Optional.of(answer.thenApplyAsync(
                         result -> result, CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS)));
@@ -325,7 +325,7 @@ public final class FakeSource implements WireClient {
         closed.incrementAndGet();
     }
 
-    /** How many clients of it were closed. */
+    /** Returns how many of its clients were closed. */
     public int closed() {
         return closed.get();
     }

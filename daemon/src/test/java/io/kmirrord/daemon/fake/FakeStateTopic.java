@@ -20,9 +20,9 @@ import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/** A state topic in memory, and its writer: what is written is read at once, on the writing thread. Thread-safe by one lock. */
+/** A state topic in memory, and its writer. Written records are read immediately, on the writing thread. Thread-safe by one lock. */
 public final class FakeStateTopic implements StateTopic, StateWriter {
-    /** Of the cluster that the topic lies in. */
+    /** The id of the cluster that hosts the topic. */
     public static final String CLUSTER_ID = "destination";
 
     private final StateView view = new StateView();
@@ -34,28 +34,28 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
     private Health health = Health.HEALTHY;
     private long unreadable;
 
-    /** What every write fails with from now on; null: none. */
+    /** Sets the exception that further writes fail with; null for none. */
     public synchronized void refuse(@Nullable RuntimeException reason) {
         refusal = reason;
     }
 
-    /** Called with each batch right after it was written, on the writing thread, as another writer at the same time would be. */
+    /** Sets an action that runs on the writing thread right after each batch is written, to simulate a concurrent writer. */
     public synchronized void afterWrite(Consumer<List<StateRecord>> listener) {
         written = listener;
     }
 
-    /** How many writes were refused. */
+    /** Returns the number of rejected writes. */
     public synchronized int refused() {
         return refused;
     }
 
-    /** Tells the listeners of another health. */
+    /** Notifies the listeners of a change of health. */
     public synchronized void health(Health now) {
         health = now;
         listeners.forEach(listener -> listener.health(now));
     }
 
-    /** A record that cannot be read. */
+    /** Writes an unreadable record. */
     public synchronized void putUnreadable() {
         unreadable++;
     }
@@ -65,12 +65,12 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
         return List.copyOf(writes);
     }
 
-    /** Writes a record as somebody else does. */
+    /** Writes a record as another writer would. */
     public void put(RecordKey key, @Nullable RecordValue value) {
         apply(List.of(new StateRecord(key, value)));
     }
 
-    /** Asks the view. */
+    /** Queries the view. */
     public synchronized <T> T ask(Function<StateView, T> question) {
         return Observations.saw("state topic", question.apply(view));
     }
@@ -151,6 +151,6 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
 
     @Override
     public void close() {
-        // Nothing is held.
+        // There is nothing to close.
     }
 }

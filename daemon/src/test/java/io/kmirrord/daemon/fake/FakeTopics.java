@@ -39,7 +39,7 @@ public final class FakeTopics implements SourceAccess {
     private @Nullable RuntimeException failure;
     private @Nullable RuntimeException upstreamFailure;
 
-    /** Its groups, configs and ACLs. */
+    /** Returns the source's groups, configs and ACLs. */
     public FakeAdmin admin() {
         return admin;
     }
@@ -48,17 +48,17 @@ public final class FakeTopics implements SourceAccess {
         clusterId = id;
     }
 
-    /** What this host allows to take. */
+    /** Sets the policy that limits the topics this host may replicate. */
     public synchronized void policy(SourcePolicy allowed) {
         policy = allowed;
     }
 
-    /** What every question fails with; null: none. */
+    /** Sets the exception that every request fails with; null for none. */
     public synchronized void fail(@Nullable RuntimeException reason) {
         failure = reason;
     }
 
-    /** Makes or replaces a topic with the leader epochs of its partitions. */
+    /** Creates or replaces a topic with the leader epochs of its partitions. */
     public synchronized void topic(String name, UUID id, int... leaderEpochs) {
         List<ClusterMetadata.Partition> partitions = new ArrayList<>();
         for (int number = 0; number < leaderEpochs.length; number++) {
@@ -95,7 +95,7 @@ public final class FakeTopics implements SourceAccess {
                                 .toList()));
     }
 
-    /** Lets the source answer an error for a topic. */
+    /** Makes the source return an error for a topic. */
     public synchronized void error(String name, Errors error) {
         topics.put(name, new ClusterMetadata.Topic(name, Uuid.ZERO_UUID, error, false, List.of()));
     }
@@ -104,7 +104,7 @@ public final class FakeTopics implements SourceAccess {
         topics.remove(name);
     }
 
-    /** What {@link #allTopics} answers. */
+    /** Returns the response of {@link #allTopics}. */
     public synchronized SourceListing listing() {
         return new SourceListing(
                 new ClusterMetadata(
@@ -124,7 +124,7 @@ public final class FakeTopics implements SourceAccess {
         return failure == null ? CompletableFuture.completedFuture(admin) : CompletableFuture.failedFuture(failure);
     }
 
-    /** Lets the source have a topic by mirrors; none: of its own. */
+    /** Sets the chain of mirrors through which the source received a topic; none if the topic originates on the source. */
     public synchronized void upstream(String topic, Hop... hops) {
         upstream.put(topic, List.of(hops));
         upstream.values().removeIf(List::isEmpty);
@@ -135,7 +135,7 @@ public final class FakeTopics implements SourceAccess {
         upstreamFailure = reason;
     }
 
-    /** What it says of mirrors of its own from here, for every partition. */
+    /** Sets the position that the source reports for its own mirrors of this cluster, for every partition. */
     public synchronized void position(SourcePosition said) {
         position = said;
     }
@@ -167,7 +167,7 @@ public final class FakeTopics implements SourceAccess {
         brokers = Set.of(ids);
     }
 
-    /** Gives it a state topic. */
+    /** Gives the source a state topic. */
     public synchronized void install(SourceSite installed) {
         site = Optional.of(installed);
     }

@@ -20,7 +20,7 @@ public final class RecordedStates {
     private RecordedStates() {}
 
     /**
-     * Returns one.
+     * Returns a state record.
      *
      * @param position LME and LMO, null if there is none
      */
@@ -35,7 +35,7 @@ public final class RecordedStates {
         return of(mirror, topic, topicId, partition, generation, state, position, null);
     }
 
-    /** Returns one that FAILED. */
+    /** Returns the record of a FAILED state. */
     public static StateRecord failed(
             String mirror, String topic, UUID topicId, int partition, long generation, Failure failure) {
         return of(mirror, topic, topicId, partition, generation, StateName.FAILED, null, failure);

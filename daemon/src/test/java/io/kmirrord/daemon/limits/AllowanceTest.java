@@ -35,7 +35,7 @@ final class AllowanceTest {
     }
 
     @Test
-    void aFetchIsPaidOnlyFromSavingsAndWhatDoesNotArriveIsRefunded() {
+    void aFetchIsPaidOnlyFromSavingsAndUnusedBytesAreRefunded() {
         sourceAt(0, 0, true);
         sourceAt(1, 50, true);
         assertThat(allowance.pay(10_000, START + 9 * SECOND)).isFalse();

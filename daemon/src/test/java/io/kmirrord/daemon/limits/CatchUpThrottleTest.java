@@ -8,26 +8,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Copies beside producers of a simulated broker, second by second. */
+/** Simulates catch-ups and producers on one broker, second by second. */
 final class CatchUpThrottleTest {
     private static final double MB = 1e6;
 
     private final CatchUpThrottle care = new CatchUpThrottle();
     private final Random random = new Random(7);
-    /** What the copies could fetch in a second without limits. */
+    /** The throughput that the catch-ups could reach without limits, in bytes per second. */
     private double possible = 200 * MB;
-    /** Above this speed requests take longer. */
+    /** Above this throughput, produce latency increases. */
     private double harmful = 60 * MB;
 
     private double alone = 2;
-    /** By how much chance, and other work of the machine, change the time of all requests of a second. */
+    /** The random variation of each second's request latency, as from other load on the machine. */
     private double chance = 0.1;
 
     private int requests = 500;
     private long limit;
     private double speed;
 
-    /** Returns the mean speed over some seconds. */
+    /** Returns the mean throughput over a number of seconds. */
     private double run(int seconds) {
         double sum = 0;
         for (int second = 0; second < seconds; second++) {
@@ -40,13 +40,13 @@ final class CatchUpThrottleTest {
     }
 
     @Test
-    void copiesFindTheSpeedThatHarmsNobody() {
+    void catchUpsConvergeOnAThroughputThatDoesNotDelayProducers() {
         run(60);
         assertThat(run(600)).isBetween(0.7 * harmful, 1.4 * harmful);
     }
 
     @Test
-    void aRestlessMachineIsNoReasonToSlowDown() {
+    void latencyNoiseDoesNotSlowDownACatchUp() {
         chance = 0.6;
         harmful = 1_000 * MB;
         run(60);
@@ -62,7 +62,7 @@ final class CatchUpThrottleTest {
     }
 
     @Test
-    void producersThatComeLaterGetTheirUsualTimeToo() {
+    void producersThatStartLaterAlsoGetTheirBaselineLatency() {
         requests = 0;
         run(60);
         requests = 500;
@@ -87,7 +87,7 @@ final class CatchUpThrottleTest {
     }
 
     @Test
-    void copiesGoOnWhenRequestsTakeLongForAnotherReason() {
+    void catchUpsContinueIfLatencyIsHighForAnotherReason() {
         harmful = 1_000 * MB;
         run(60);
         alone = 40;
@@ -111,7 +111,7 @@ final class CatchUpThrottleTest {
     }
 
     @Test
-    void aHarmlessCatchUpReachesItsFullSpeedInSevenSeconds() {
+    void aHarmlessCatchUpReachesFullThroughputInSevenSeconds() {
         chance = 0;
         harmful = 1_000 * MB;
         possible = 0;
@@ -136,7 +136,7 @@ final class CatchUpThrottleTest {
     }
 
     @Test
-    void theNextCopyBeginsSlowly() {
+    void theNextCatchUpStartsSlowly() {
         double fetches = possible;
         possible = 0;
         run(10);

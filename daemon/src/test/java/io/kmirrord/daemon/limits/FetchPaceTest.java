@@ -20,7 +20,7 @@ final class FetchPaceTest {
     private final Allowance idle = new Allowance();
     private final Map<String, Long> fetched = new HashMap<>();
 
-    /** Fetches one after the other; each answer comes at once. */
+    /** Fetches sequentially; each response arrives immediately. */
     private void read(String mirror, String partition, long bytes, boolean farBehind) {
         Runnable[] next = new Runnable[1];
         next[0] = () -> {
@@ -65,7 +65,7 @@ final class FetchPaceTest {
     }
 
     @Test
-    void theLimitOfOneMirrorHoldsUpNoOther() {
+    void theLimitOfOneMirrorDoesNotDelayOthers() {
         pace.of("a").limit(MB);
         read("a", "limited", MB, true);
         read("b", "free", MB, true);
@@ -75,7 +75,7 @@ final class FetchPaceTest {
     }
 
     @Test
-    void aLimitThatIsRaisedCountsAtOnce() {
+    void aRaisedLimitAppliesImmediately() {
         pace.limitAll(1_000);
         read("a", "p", MB, true);
         run(Duration.ofSeconds(10));
@@ -91,7 +91,7 @@ final class FetchPaceTest {
     }
 
     @Test
-    void whatIsNearlyUpToDateDoesNotWaitBehindLargeCopies() {
+    void nearlyCaughtUpPartitionsDoNotWaitBehindLargeCatchUps() {
         pace.limitAll(10 * MB);
         for (int i = 0; i < 100; i++) {
             read("a", "large" + i, MB, true);
@@ -103,7 +103,7 @@ final class FetchPaceTest {
     }
 
     @Test
-    void theLimitForClientsConcernsOnlyWhatIsFarBehind() {
+    void theCatchUpLimitAppliesOnlyToPartitionsThatAreFarBehind() {
         pace.limitCatchUp(MB);
         read("a", "behind", MB, true);
         read("a", "recent", MB, false);
@@ -115,7 +115,7 @@ final class FetchPaceTest {
     }
 
     @Test
-    void bytesThatWereCountedAndDidNotComeAreGivenBack() {
+    void countedBytesThatDidNotArriveAreRefunded() {
         pace.limitAll(MB);
         Runnable[] next = new Runnable[1];
         next[0] = () -> {

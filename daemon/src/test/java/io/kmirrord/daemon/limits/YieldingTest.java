@@ -81,7 +81,7 @@ final class YieldingTest {
 
     @Test
     void burstsThatExceedTheMachineDoNotAccumulate() {
-        // 10 GB at once, every 200 s.
+        // A burst of 10 GB every 200 s.
         List<Partition> partitions = model.add(4, seconds -> 200 * WRITTEN * Math.floor(seconds / 200));
         model.run(189);
         for (int burst = 0; burst < 4; burst++) {

@@ -58,7 +58,7 @@ final class MonitoringTest {
     }
 
     @Test
-    void itIsReadyOnceTheEngineIsThereAndSaysThatItIsFine() throws IOException {
+    void theDaemonIsReadyOnceTheEngineExistsAndReportsHealthy() throws IOException {
         try (Monitoring monitoring = new Monitoring(listen, "1.2.3", 10);
                 EventQueue queue = new EventQueue("q")) {
             assertThat(get("/readyz").statusCode()).isEqualTo(503);
@@ -85,7 +85,7 @@ final class MonitoringTest {
     }
 
     @Test
-    void aTakenPortIsAnErrorBeforeTheEngineStarts() throws IOException {
+    void aPortInUseIsAnErrorBeforeTheEngineStarts() throws IOException {
         try (Monitoring first = new Monitoring(listen, "1", 10)) {
             assertThat(first.events()).isNotNull();
             assertThatThrownBy(() -> new Monitoring(listen, "1", 10))

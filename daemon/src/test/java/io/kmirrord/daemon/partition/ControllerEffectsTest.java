@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests when the active controller is called, when that is not needed, and the meaning of its refusals. */
+/** Tests when the active controller is called, when that is not needed, and the meaning of its rejections. */
 final class ControllerEffectsTest {
     private static final UUID TOPIC = new UUID(1, 2);
     private static final MirrorPartition PARTITION = new MirrorPartition(new PartitionId("dr", TOPIC, 1), "orders");
@@ -55,7 +55,7 @@ final class ControllerEffectsTest {
     }
 
     @Test
-    void aCopyThatGoesOnNeedsNoController() {
+    void continuedReplicationNeedsNoController() {
         controller.fence(TOPIC, "dr;7;PREPARING;-1;1=MIRRORING");
 
         assertThat(put(FencePhase.MIRRORING, false)).isCompletedWithValue(new Event.FencePut(ID, -1));
@@ -69,7 +69,7 @@ final class ControllerEffectsTest {
         "other;7;MIRRORING;-1;",
         "dr;7;MIRRORING;-1;1=STOPPING"
     })
-    void aFenceThatIsNotThereYetIsAskedFor(String present) {
+    void aMissingFenceIsRequested(String present) {
         controller.fence(TOPIC, present);
 
         assertThat(put(FencePhase.MIRRORING, false)).isCompletedWithValue(new Event.FencePut(ID, 1 << 20));
@@ -92,7 +92,7 @@ final class ControllerEffectsTest {
     }
 
     @Test
-    void aGenerationBeginsForTheWholeTopicAndAStopIsDecided() {
+    void aGenerationStartsForTheWholeTopicAndAStopIsDecided() {
         controller.fence(TOPIC, "dr;7;MIRRORING;-1;");
 
         assertThat(put(FencePhase.STOPPING, true)).isCompleted();
@@ -112,7 +112,7 @@ final class ControllerEffectsTest {
         "EPOCH_LIMIT, -1, EPOCH_LIMIT",
         "UNSUPPORTED_BROKER, -1, BRIDGE_REFUSED"
     })
-    void aRefusalHasACode(ErrorCode refusal, long value, FailureCode code) {
+    void aRejectionHasACode(ErrorCode refusal, long value, FailureCode code) {
         bridge.rule(request -> new BridgeException(refusal, value, "because"));
 
         assertThat(effects.raiseEpoch(PARTITION, new Effect.RaiseEpoch(ID, 20)))

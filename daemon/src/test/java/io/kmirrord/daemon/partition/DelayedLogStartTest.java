@@ -26,7 +26,7 @@ final class DelayedLogStartTest {
     }
 
     @Test
-    void timeStandsStillWithoutResponsesAndAnOutageDoesNotUseUpTheWindow() {
+    void timeOnlyAdvancesWithResponsesAndAnOutageDoesNotUseUpTheWindow() {
         for (int call = 0; call < 1_000; call++) {
             assertThat(delayed.next(100, 0, WINDOW)).isEqualTo(-1);
         }

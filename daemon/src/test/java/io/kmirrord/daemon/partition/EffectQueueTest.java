@@ -74,7 +74,7 @@ final class EffectQueueTest {
             done.complete(null);
         });
         done.join();
-        // What the step completed was posted behind it.
+        // The step's completions were posted to the queue after it.
         CompletableFuture<Void> settled = new CompletableFuture<>();
         queue.post(() -> settled.complete(null));
         settled.join();
@@ -85,7 +85,7 @@ final class EffectQueueTest {
     }
 
     @Test
-    void anEffectBeginsWhenTheOneBeforeItWasAnsweredAndTheLastOneTells() {
+    void anEffectStartsAfterItsPredecessorAndOnlyTheLastResultIsReported() {
         run(() -> line.add(STATE, List.of(FENCE, DESCRIBE)));
         assertThat(begun).containsExactly(FENCE);
         answer(0, new Event.FencePut(ONE, -1));
@@ -110,7 +110,7 @@ final class EffectQueueTest {
     }
 
     @Test
-    void aFailureDropsTheRestOfItsListAndTheNextListGoesOn() {
+    void aFailureDropsTheRestOfItsListAndTheNextListContinues() {
         run(() -> line.add(STATE, List.of(FENCE, DESCRIBE)));
         run(() -> line.add(STATE, List.of(STOP)));
         run(() -> answers.get(0).completeExceptionally(new IllegalStateException("no")));
@@ -119,7 +119,7 @@ final class EffectQueueTest {
     }
 
     @Test
-    void afterAnAbandonNothingThatWasUnderWayIsHeardOf() {
+    void anAbandonDiscardsTheResultsOfEffectsInFlight() {
         run(() -> line.add(STATE, List.of(FENCE, DESCRIBE)));
         run(line::abandon);
         answer(0, new Event.FencePut(ONE, -1));
@@ -130,7 +130,7 @@ final class EffectQueueTest {
     }
 
     @Test
-    void theObserverIsToldBeforeEachEffectAndWhenItEndedOrFailed() {
+    void theObserverIsNotifiedBeforeEachEffectAndWhenItEndsOrFails() {
         run(() -> line.add(STATE, List.of(FENCE, DESCRIBE, STOP)));
         assertThat(observed).containsExactly("before m/t-0 UNKNOWN PutFence");
         answer(0, new Event.FencePut(ONE, -1));
@@ -144,7 +144,7 @@ final class EffectQueueTest {
     }
 
     @Test
-    void theObserverIsToldOfTheEndOfWhatWasAbandonedToo() {
+    void theObserverIsAlsoNotifiedWhenAnAbandonedEffectEnds() {
         run(() -> line.add(STATE, List.of(FENCE)));
         run(line::abandon);
         answer(0, new Event.FencePut(ONE, -1));

@@ -68,10 +68,10 @@ final class EngineFixture implements EngineMetrics, AutoCloseable {
     final FakeStateTopic topic = new FakeStateTopic();
     final FakeBridge bridge = new FakeBridge();
     final FakeSource source = new FakeSource();
-    /** Settings with which a client of the source was made. */
+    /** Settings with which a client of the source was created. */
     final List<SourceSettings> clients = new CopyOnWriteArrayList<>();
 
-    /** The cluster that each of these may listen to. */
+    /** The only cluster that each of these clients accepts. */
     final List<String> onlyClusters = new CopyOnWriteArrayList<>();
 
     /** Profiles of this host, by name. */
@@ -82,7 +82,7 @@ final class EngineFixture implements EngineMetrics, AutoCloseable {
     final List<TopicPartition> settled = new CopyOnWriteArrayList<>();
     final List<String> forgotten = new CopyOnWriteArrayList<>();
     final List<FailureCode> failures = new CopyOnWriteArrayList<>();
-    /** What the disk of the salvages takes. */
+    /** The free space of the salvage disk. */
     final AtomicLong freeBytes = new AtomicLong(1L << 40);
 
     final AtomicInteger salvaged = new AtomicInteger();
@@ -183,7 +183,7 @@ final class EngineFixture implements EngineMetrics, AutoCloseable {
                 StateValues.topic(ID, desired, false, false, 0));
     }
 
-    /** A state that an earlier leadership recorded, and the fence that goes with a copy. */
+    /** A state that an earlier leadership recorded, and the fence that replication requires. */
     void recorded(StateName state) {
         if (state == StateName.MIRRORING) {
             bridge.fence(ID, new Fence("m", 1, Phase.MIRRORING, -1, new TreeMap<>()));
@@ -192,7 +192,7 @@ final class EngineFixture implements EngineMetrics, AutoCloseable {
         topic.put(record.key(), record.value());
     }
 
-    /** @param leader of the topic's partition at the source, -1 for none */
+    /** @param leader of the topic's partition on the source, -1 for none */
     static ClusterMetadata orders(int leader) {
         return new ClusterMetadata(
                 "source",
@@ -240,12 +240,12 @@ final class EngineFixture implements EngineMetrics, AutoCloseable {
 
     @Override
     public void appended(String mirror, long bytes, int batches, long nanos) {
-        // Counted by nobody here.
+        // These tests do not count this event.
     }
 
     @Override
     public void gap(String mirror, long offsets) {
-        // Counted by nobody here.
+        // These tests do not count this event.
     }
 
     @Override

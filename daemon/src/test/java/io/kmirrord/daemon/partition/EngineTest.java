@@ -58,7 +58,7 @@ final class EngineTest {
     }
 
     @Test
-    void whatIsCountedForAMirrorEndsWithItAndNotWithItsSettings() {
+    void aMirrorsCountersAreRemovedOnDeletionButNotOnASettingsChange() {
         it.mirror(1, USABLE);
         it.desired(1, Desired.PAUSED);
         it.recorded(StateName.PAUSED);
@@ -87,7 +87,7 @@ final class EngineTest {
     }
 
     @Test
-    void aLimitChangesWhileCopiesRunOn() {
+    void aLimitChangesWhileReplicationContinues() {
         it.mirror(1, USABLE);
         it.await(() -> it.clients.size() == 1);
         Map<String, String> limited = new HashMap<>(USABLE);
@@ -100,7 +100,7 @@ final class EngineTest {
     }
 
     @Test
-    void nobodyIsListenedToButTheClusterThatTheMirrorWasMadeFor() {
+    void onlyTheClusterThatTheMirrorWasCreatedForIsAccepted() {
         it.mirror(1, USABLE, null);
         it.await(() -> it.clients.size() == 1);
         it.mirror(2, USABLE, "another than the one that answers here");
@@ -127,19 +127,19 @@ final class EngineTest {
     }
 
     @Test
-    void aMirrorWhoseSettingsWereCorrectedGoesOnByItself() {
+    void aMirrorWhoseSettingsWereCorrectedContinuesAutomatically() {
         it.mirror(1, UNREADABLE);
         it.desired(1, Desired.MIRRORING);
         it.led(6);
         it.await(() -> it.failures.contains(FailureCode.SETTINGS_UNUSABLE));
         it.mirror(2, USABLE);
-        // The source in memory has no topic: whoever hears that has asked it.
+        // The fake source has no topic, so this failure proves that it was queried.
         it.await(() -> it.failures.contains(FailureCode.SOURCE_UNREACHABLE));
         assertThat(it.clients).hasSize(1);
     }
 
     @Test
-    void aTopicThatHasRemoteStorageHereIsNotCopiedInto() {
+    void aDestinationTopicWithRemoteStorageIsNotReplicatedInto() {
         it.mirror(1, USABLE);
         it.desired(1, Desired.MIRRORING);
         it.recorded(StateName.MIRRORING);
@@ -153,7 +153,7 @@ final class EngineTest {
     }
 
     @Test
-    void settingsThatNoClientCanBeMadeOfAreNamedToo() {
+    void settingsFromWhichNoClientCanBeCreatedAreReportedToo() {
         Map<String, String> twice = new HashMap<>(USABLE);
         twice.put("source.address.map", "a:1=b:1,a:1=c:1");
         it.mirror(1, twice);
@@ -166,7 +166,7 @@ final class EngineTest {
     }
 
     @Test
-    void aSourceWithoutAProfileIsNotConnectedToUntilItIsWritten() {
+    void aSourceIsNotConnectedUntilItsProfileIsWritten() {
         it.mirror(1, LISTED);
         it.desired(1, Desired.MIRRORING);
         it.led(6);
@@ -176,7 +176,7 @@ final class EngineTest {
                         FailureCode.SOURCE_PROFILE_UNUSABLE, "there is no /sources/west.properties on host h"));
         assertThat(it.clients).isEmpty();
         it.profile("west", "1", ".*");
-        // The source in memory has no topic: whoever hears that has asked it.
+        // The fake source has no topic, so this failure proves that it was queried.
         it.await(() -> it.failures.contains(FailureCode.SOURCE_UNREACHABLE));
     }
 
@@ -193,7 +193,7 @@ final class EngineTest {
     }
 
     @Test
-    void aChangedProfileMakesTheClientsAnewAndTheCopyGoesOn() {
+    void aChangedProfileRecreatesTheClientsAndReplicationContinues() {
         it.source.metadata(ORDERS);
         it.profile("west", "1", "orders");
         it.mirror(1, LISTED);
@@ -217,7 +217,7 @@ final class EngineTest {
     }
 
     @Test
-    void whatTheSourceHadIsToldWhileItsBrokerIsAway() {
+    void theLastSourceEndOffsetIsReportedWhileItsBrokerIsUnreachable() {
         it.source.metadata(ORDERS);
         it.source.append(new TopicPartition("orders", 0), FakeBatch.of(0, 5, 3));
         it.mirror(1, USABLE);
@@ -230,7 +230,7 @@ final class EngineTest {
         assertThat(sourceEnd()).isEqualTo(5);
     }
 
-    /** Also where a record claims that it was mirrored before. */
+    /** This also applies if a record claims that the topic was mirrored before. */
     @ParameterizedTest
     @EnumSource(names = {"PREPARING", "MIRRORING"})
     void aTopicThatTheProfileDoesNotAllowIsNotTouched(StateName recorded) {
@@ -257,7 +257,7 @@ final class EngineTest {
     }
 
     @Test
-    void aRingThatClosedUnseenFailsByTheNamesOfItsMirrorsUntilItIsOpened() {
+    void anUndetectedCycleFailsWithTheNamesOfItsMirrorsUntilItIsBroken() {
         RecordKey lineage = new RecordKey.Lineage("m", "orders");
         it.topic.put(
                 lineage,

@@ -18,7 +18,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Tests how long changes of fences are awaited, and with how many questions. */
+/** Tests how long changes of fences are awaited, and with how many requests. */
 final class FencesInForceTest {
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final TopicIdPartition FIRST = new TopicIdPartition(new UUID(1, 1), 0);
@@ -37,7 +37,7 @@ final class FencesInForceTest {
     }
 
     @Test
-    void partitionsThatWaitShareQuestions() {
+    void waitingPartitionsShareRequests() {
         answers(seen(5), seen(15), seen(20));
         CompletableFuture<Void> first = inForce.at(FIRST, 10);
         CompletableFuture<Void> second = inForce.at(SECOND, 20);
@@ -52,7 +52,7 @@ final class FencesInForceTest {
     }
 
     @Test
-    void aBridgeThatIsGoneFailsAllThatWait() {
+    void aLostBridgeFailsAllWaitingPartitions() {
         answers(seen(5), new BridgeException(ErrorCode.TIMEOUT, "gone"));
         CompletableFuture<Void> first = inForce.at(FIRST, 10);
         CompletableFuture<Void> second = inForce.at(SECOND, 5);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Partitions that do not fetch: how they recover, and what is known of their source. */
+/** Partitions that do not fetch: how they recover, and what is known about their source. */
 final class InterruptedPartitionsTest {
 
     private EngineFixture it;

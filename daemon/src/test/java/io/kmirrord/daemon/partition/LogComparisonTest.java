@@ -87,7 +87,7 @@ final class LogComparisonTest {
     }
 
     @Test
-    void theBatchThatAStopRecordedStandsInForACompactedOne() {
+    void theBatchThatAStopRecordedSubstitutesForACompactedOne() {
         List<BatchHeader> source = join(batches(0, 150, 10, OLD), batches(201, 300, 10, NEW));
         require(batches(0, 200, 10, OLD), source, Tail.EQUAL, 150);
 

@@ -26,7 +26,7 @@ final class LogStartWatchTest {
 
     private final LogStartWatch watch = new LogStartWatch();
 
-    /** Looks at a copy of 0 to 2100, held back since the source removed 0 to 999. */
+    /** Checks a mirror partition with offsets 0 to 2100, whose log start has been held back since the source deleted 0 to 999. */
     private FollowedStart check(long sourceEnd, long sourceStart, long nowMs) {
         LogEnd log = new LogEnd(1, 0, 2100, 2100, 3);
         Progress progress = new Progress(log, List.of(), 0, true, sourceEnd, sourceStart, false, 0);
@@ -65,9 +65,9 @@ final class LogStartWatchTest {
         assertThat(followed.mayStartAt()).isNegative();
     }
 
-    /** A line may be so busy that the source's end is known, by another request, long before the first fetch is answered. */
+    /** On a saturated connection, another request can return the source's end offset long before the first fetch completes. */
     @Test
-    void aDelayGoesOnWhileTheLogStartOfTheSourceIsNotKnown() {
+    void aDelayContinuesWhileTheSourceLogStartIsUnknown() {
         held(check(-1, -1, HELD + 1));
         held(check(2100, -1, HELD + 2));
         held(check(2100, 1000, HELD + DAY - 1));
@@ -75,7 +75,7 @@ final class LogStartWatchTest {
         assertThat(check(2100, 1000, HELD + DAY).mayStartAt()).isEqualTo(1000);
     }
 
-    /** Looks at a former source with offsets 0 to 2099, whose new source started at 400 at the reversal. */
+    /** Checks a former source with offsets 0 to 2099, whose new source started at 400 at the reversal. */
     private FollowedStart reversed(long sourceStart, Settings settings) {
         Progress progress =
                 new Progress(new LogEnd(1, 0, 2100, 2100, 3), List.of(), 0, true, 2100, sourceStart, false, 0);
@@ -96,7 +96,7 @@ final class LogStartWatchTest {
     }
 
     @Test
-    void aCopyIsLevelWhereTheSourceBeginsNoLater() {
+    void theLogStartIsInSyncIfTheSourceStartsNoLater() {
         assertThat(check(2100, 0, HELD + 1)).isEqualTo(FollowedStart.LEVEL);
     }
 
@@ -133,7 +133,7 @@ final class LogStartWatchTest {
     }
 
     @Test
-    void theRecordedFirstOffsetTellsAFirstBatchFromADeletion() {
+    void theRecordedFirstOffsetDistinguishesAFirstBatchFromADeletion() {
         assertThat(afterACrash(60).mayStartAt()).isEqualTo(60);
         held(afterACrash(0));
     }

@@ -132,7 +132,7 @@ final class MarkEffectsTest {
     }
 
     @Test
-    void onlyAControlBatchOrAnExpiredOffsetPassesForTheMark() {
+    void onlyAControlBatchOrAnExpiredOffsetCountsAsTheMark() {
         Map.of(
                         STATE_LOG,
                         OMITTED,

@@ -36,7 +36,7 @@ final class MirrorSourceTest {
         "UNKNOWN_TOPIC_OR_PARTITION, SOURCE_UNREACHABLE",
         "LEADER_NOT_AVAILABLE, SOURCE_UNREACHABLE",
     })
-    void whyATopicIsNotToldOfIsNamed(Errors answered, FailureCode code) {
+    void theReasonForAMissingTopicIsReported(Errors answered, FailureCode code) {
         client.metadata(new ClusterMetadata(
                 "source",
                 Map.of(),
@@ -55,7 +55,7 @@ final class MirrorSourceTest {
         "UNKNOWN_TOPIC_ID, SOURCE_UNREACHABLE",
         "NOT_LEADER_OR_FOLLOWER, SOURCE_UNREACHABLE",
     })
-    void aBrokerThatDoesNotKnowATopicIdYetIsNoSignOfAnotherTopic(Errors answered, FailureCode code) {
+    void aTopicIdUnknownToOneBrokerDoesNotIndicateARecreatedTopic(Errors answered, FailureCode code) {
         assertThat(SourceEffects.refused(answered, "no").failure().code()).isEqualTo(code);
     }
 }

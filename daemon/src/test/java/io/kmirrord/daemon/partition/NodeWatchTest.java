@@ -46,7 +46,7 @@ final class NodeWatchTest {
     }
 
     @Test
-    void tellsLeadershipsOnce() {
+    void reportsLeadershipsOnce() {
         update(true, replica(A0, "a", true, 5), replica(A1, "a", false, 5), replica(B0, "b", true, 5));
         assertThat(reported())
                 .containsExactlyInAnyOrder(new LocalLeadership(A0, "a", 5), new LocalLeadership(B0, "b", 5));
@@ -60,7 +60,7 @@ final class NodeWatchTest {
     }
 
     @Test
-    void aSnapshotForgetsWhatItDoesNotName() {
+    void aSnapshotRemovesThePartitionsThatItOmits() {
         update(true, replica(A0, "a", true, 5), replica(A1, "a", true, 5));
         reported();
         update(true, replica(A1, "a", true, 5));

@@ -52,7 +52,7 @@ final class ReverseMirrorsTest {
     }
 
     @Test
-    void whoMirrorsAnotherClusterOrTopicSaysNothing() {
+    void mirrorsOfAnotherClusterOrTopicAreIgnored() {
         assertThat(judge()).isEqualTo(new SourcePosition.Absent());
         mirror("other", "them", Desired.MIRRORING, 2);
         mirror("stopped", US, Desired.STOPPED, 2);
@@ -61,7 +61,7 @@ final class ReverseMirrorsTest {
     }
 
     @Test
-    void whatIsDesiredToMirrorIsALoopWhateverStandsBesideIt() {
+    void anActiveReverseMirrorIsALoopRegardlessOfStoppedOnes() {
         mirror("forth", US, Desired.PAUSED, 2);
         mirror("forth-too", US, Desired.MIRRORING, 3);
         mirror("old", US, Desired.STOPPED, 1);
@@ -70,7 +70,7 @@ final class ReverseMirrorsTest {
     }
 
     @Test
-    void aStopThatIsUnderWayIsWaitedFor() {
+    void aStopInProgressIsAwaited() {
         mirror("forth", US, Desired.STOPPED, 2);
         state("forth", 2, StateName.STOPPING, stop(4, 40));
         assertThat(judge()).isEqualTo(new SourcePosition.ReverseNotStopped("forth", "STOPPING"));
@@ -94,7 +94,7 @@ final class ReverseMirrorsTest {
     }
 
     @Test
-    void aRingIsALoopByTheNamesOfAllItsMirrors() {
+    void aCycleIsReportedAsALoopWithTheNamesOfAllItsMirrors() {
         mirror("up", "b", Desired.MIRRORING, 2);
         assertThat(judge()).isEqualTo(new SourcePosition.Absent());
         lineage("up", new Hop("second", "c"));
@@ -108,7 +108,7 @@ final class ReverseMirrorsTest {
     }
 
     @Test
-    void aChainIsWrittenFromTheNearestOnAndNoLongerThanAnyoneChains() {
+    void aChainListsTheNearestMirrorFirstAndHasABoundedLength() {
         mirror("up", "b", Desired.PAUSED, 2);
         Hop[] many = new Hop[40];
         java.util.Arrays.fill(many, new Hop("far", "c"));
@@ -129,7 +129,7 @@ final class ReverseMirrorsTest {
     }
 
     @Test
-    void aCopyThatBeganLaterSaysWhere() {
+    void aMirrorThatStartedLaterReportsItsStartOffset() {
         mirror("late", US, Desired.STOPPED, 2);
         view.apply(new StateRecord(
                 new RecordKey.MirrorTopic("late", "orders", 3, 1, "op"),

@@ -63,7 +63,7 @@ final class SalvageTest {
         bridge.rule(request -> request instanceof Request.Read read ? batchAt(read.offset()) : null);
     }
 
-    /** One batch to an answer, so that a salvage takes several. */
+    /** Returns one batch per response, so that a salvage needs several reads. */
     private Response.@Nullable Records batchAt(long offset) {
         readFrom.add(offset);
         ByteBuffer found = LOG.stream()
@@ -97,7 +97,7 @@ final class SalvageTest {
     }
 
     @Test
-    void everyBatchIsSavedAsItLiesInTheLog() throws IOException {
+    void everyBatchIsSavedByteForByte() throws IOException {
         assertThat(salvage.measure(PARTITION, 60, new Cancellation()).join().bytes())
                 .isEqualTo(BYTES);
         assertThat(save(60)).isEqualTo(new Salvage.Saved(74, 10, BYTES));
@@ -146,7 +146,7 @@ final class SalvageTest {
     }
 
     @Test
-    void aFullDiskFailsTheCutBeforeTheLogIsRead() throws IOException {
+    void aFullDiskFailsTheTruncationBeforeTheLogIsRead() throws IOException {
         free.set(1_000);
         assertThatThrownBy(() -> save(60))
                 .satisfies(thrown -> isSalvageFailure(thrown, dir.toString(), "1000 bytes are free", "" + BYTES));
@@ -169,9 +169,9 @@ final class SalvageTest {
         assertThat(reported).hasValue(0);
     }
 
-    /** Taken for the end of the log, it would let the cut remove what was not saved. */
+    /** If it were mistaken for the end of the log, the truncation would remove unsaved records. */
     @Test
-    void anAnswerWithoutProgressIsNotTheEndOfTheLog() throws IOException {
+    void aResponseWithoutProgressIsNotTheEndOfTheLog() throws IOException {
         bridge.rule(request -> request instanceof Request.Read read
                 ? read.offset() >= 66 ? new Response.Records(74, 74, ByteBuffer.allocate(0)) : batchAt(read.offset())
                 : null);

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** A stop that is done again after its daemon died marks the log once. */
+/** Tests that a stop that is repeated after its daemon died writes only one mark. */
 final class StopMarkTest {
     private static final short CONTROL = 0x20;
     private static final short TRANSACTIONAL_CONTROL = 0x30;
@@ -40,7 +40,7 @@ final class StopMarkTest {
     }
 
     @Test
-    void aMirroredMarkIsOfAnEarlierStop() {
+    void aMirroredMarkBelongsToAnEarlierStop() {
         assertThat(BridgeEffects.markIn(List.of(batch(50, STOP - 1, CONTROL, -1)), ID))
                 .isEmpty();
     }
@@ -55,7 +55,7 @@ final class StopMarkTest {
     }
 
     @Test
-    void aMarkWithSomethingBehindItIsNotTheLastWord() {
+    void aMarkThatIsFollowedByABatchIsIgnored() {
         assertThat(BridgeEffects.markIn(
                         List.of(batch(50, STOP, CONTROL, -1), batch(51, STOP, TRANSACTIONAL_CONTROL, 9)), ID))
                 .isEmpty();
@@ -74,7 +74,7 @@ final class StopMarkTest {
     }
 
     @Test
-    void aPartitionThatWasNeverWrittenToIsDescribedSoAfterAStop() {
+    void aPartitionThatWasNeverWrittenToIsReportedAsSuchAfterAStop() {
         FakeBridge bridge = new FakeBridge();
         bridge.send(new Request.ResetMark(PARTITION.ref(ID), PARTITION.bridgeId(), STOP), Response.Marked.class)
                 .join();

@@ -25,7 +25,7 @@ record History(List<Entry> entries) {
 
     private static final int KEPT_AT_ANY_SIZE = 10;
 
-    /** These write an entry before the coordinator decides, and record details only about topics that they have changed. */
+    /** These commands write an entry before the coordinator decides, and record details only about topics that they have changed. */
     private static final Set<StoredVerb> REQUESTS = Set.of(
             StoredVerb.SYNC,
             StoredVerb.START,

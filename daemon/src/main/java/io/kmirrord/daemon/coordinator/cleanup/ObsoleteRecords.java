@@ -69,7 +69,7 @@ record ObsoleteRecords(
         return names;
     }
 
-    /** Returns the time of the last stop if all topics are stopped, or else a time that never comes. */
+    /** Returns the time of the last stop if all topics are stopped, or else a time in the infinite future. */
     private long endedMs() {
         return topics.keySet().stream().allMatch(this::isStopped)
                 ? topics.values().stream().mapToLong(DesiredTopic::atMs).max().orElse(Long.MAX_VALUE)
@@ -197,7 +197,7 @@ record ObsoleteRecords(
     private boolean isObsolete(StateRecord record, long sinceGeneration, Set<String> forgotten, Absence absence) {
         if (record.key() instanceof RecordKey.MirrorTopic key) {
             DesiredTopic newest = topics.get(key.topic());
-            // Each stop of the current generation stays: its operation tells whether the topic was promoted.
+            // Each stop of the current generation stays: its operation records whether the topic was promoted.
             return newest == null
                     || forgotten.contains(key.topic())
                     || key.generation() < newest.generation()

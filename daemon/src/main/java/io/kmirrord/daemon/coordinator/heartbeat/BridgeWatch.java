@@ -26,7 +26,7 @@ final class BridgeWatch {
     private boolean polling;
     private boolean warned;
 
-    /** Whether the bridge does not know the request, which only a restart of the broker changes. */
+    /** Whether the bridge does not support the request. Only a restart of the broker changes this. */
     private boolean unsupported;
 
     BridgeWatch(EventQueue queue, BridgeClient bridge) {

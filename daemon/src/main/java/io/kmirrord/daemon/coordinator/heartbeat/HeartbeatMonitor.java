@@ -11,13 +11,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the heartbeats of all daemons. It uses their receive times on this host's monotonic clock, because other
- * hosts' clocks may be wrong. Only a count that changed while it was watched counts; the one that lies in the topic
- * already may be of a daemon that died long ago.
+ * Tracks the heartbeats of all daemons. It uses their receive times on this host's monotonic clock, because other hosts' clocks may be
+ * wrong. Only a count that changes during monitoring proves liveness; one that is already in the topic may come from a daemon that died
+ * long ago.
  *
- * <p>A daemon whose heartbeats are late may be alive and unable to write them: they lie in one partition of the state topic, whose
- * leader may be down or slow. So this daemon writes to that partition itself ({@link HeartbeatProbes}). The other one is dead when
- * three such probes in a row were read and no heartbeat between them. This daemon never takes itself for dead.
+ * <p>A daemon whose heartbeats are late may be alive but unable to write them: they go to one partition of the state topic, whose leader
+ * may be down or slow. So this daemon writes to that partition itself ({@link HeartbeatProbes}). The other daemon is dead when three
+ * consecutive probes were read with no heartbeat between them. This daemon never considers itself dead.
  *
  * <p>Confined to one thread; time is an argument.
  */
@@ -28,7 +28,7 @@ public final class HeartbeatMonitor {
     private static final int ENOUGH_PROBES = 3;
     /** One heartbeat missed. */
     private static final long LATE_MS = 6_000;
-    /** Nodes are watched for this time after the last question about them. */
+    /** A node is monitored for this long after the last query about it. */
     private static final long WATCHED_MS = 30_000;
 
     private static final long NANOS_PER_MS = 1_000_000;
@@ -37,7 +37,7 @@ public final class HeartbeatMonitor {
 
     private final int self;
     private final Map<Integer, Seen> seen = new HashMap<>();
-    /** Time of the last question about a node. */
+    /** Time of the last query about each node. */
     private final Map<Integer, Long> requested = new HashMap<>();
     /** Probes that were read since the last heartbeat of a node. */
     private final Map<Integer, Integer> probes = new HashMap<>();
@@ -55,7 +55,7 @@ public final class HeartbeatMonitor {
         }
     }
 
-    /** Takes note that a probe of a partition of the state topic was read, and with it all that was written there before. */
+    /** Records that a probe of a state topic partition was read, and therefore all earlier records of that partition. */
     public void probed(int partition) {
         requested.keySet().stream()
                 .filter(node -> partition(node) == partition)

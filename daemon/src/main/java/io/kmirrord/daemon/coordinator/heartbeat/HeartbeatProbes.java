@@ -21,13 +21,13 @@ public final class HeartbeatProbes {
     private final StateWriter writer;
     private boolean writing;
 
-    /** @param writer for probes alone: they may wait for a partition without a leader */
+    /** @param writer used only for probes, which may wait for a partition without a leader */
     public HeartbeatProbes(EventQueue queue, StateWriter writer) {
         this.queue = queue;
         this.writer = writer;
     }
 
-    /** Writes one probe to each partition, unless earlier ones are still under way. */
+    /** Writes one probe to each partition, unless earlier ones are still in flight. */
     public void write(Set<Integer> partitions) {
         if (writing || partitions.isEmpty()) {
             return;
@@ -36,11 +36,11 @@ public final class HeartbeatProbes {
         List<StateRecord> probes = partitions.stream()
                 .map(partition -> new StateRecord(new RecordKey.Heartbeat(FIRST + partition), null))
                 .toList();
-        // One that is not written proves nothing, and the next follows.
+        // A failed probe proves nothing, and another one follows.
         queue.then(writer.write(probes), (done, problem) -> writing = false);
     }
 
-    /** Returns the partition that a record is a probe of, empty if it is none. */
+    /** Returns the partition that a record probes; empty if the record is not a probe. */
     public static OptionalInt partition(StateRecord record) {
         return record.value() == null && record.key() instanceof RecordKey.Heartbeat key && key.nodeId() >= FIRST
                 ? OptionalInt.of(key.nodeId() - FIRST)

@@ -30,11 +30,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the heartbeat of this daemon at an interval, and at once when the bridge of its node becomes linked or is lost. Confined to
- * its queue, but for {@link #start}; ends with the queue.
+ * Writes this daemon's heartbeat periodically, and immediately when the local bridge becomes linked or is lost. Confined to its queue,
+ * except for {@link #start}; ends with the queue.
  *
- * <p>Heartbeats have a writer without transactions of their own: neither a coordinator that is down nor thousands of states
- * that are written before them make this daemon look dead.
+ * <p>Heartbeats have their own non-transactional writer, so that neither an unavailable coordinator nor a backlog of thousands of state
+ * records makes this daemon look dead.
  */
 public final class HeartbeatWriter {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatWriter.class);
@@ -74,16 +74,15 @@ public final class HeartbeatWriter {
     private Rehearsal rehearsed = Rehearsal.NONE;
     private boolean writing;
     private boolean asking;
-    /** Counts of our own heartbeats that were not read yet. One whose write failed may arrive all the same. */
+    /** Counts of this daemon's heartbeats that have not been read back yet. A heartbeat whose write failed may still arrive. */
     private final NavigableSet<Long> unread = new TreeSet<>();
 
     /** Identity of this daemon. {@code host} and {@code version} are for operators. */
     public record Self(int nodeId, String host, String version, AllowedAddresses addresses, LongSupplier salvageRoom) {}
 
     /**
-     * @param writer for heartbeats alone
-     * @param ofStates the transactional writer of this daemon, which learns from each write whether a later daemon of this node
-     *     took over
+     * @param writer used only for heartbeats
+     * @param ofStates the transactional writer of this daemon, which learns from each write whether a later daemon of this node took over
      * @param coordinated by mirror; does not block
      * @param forgotten see {@link ForgottenFences}; a change is written immediately
      * @param holds see {@link HoldWatch}; a change is written immediately
@@ -131,7 +130,7 @@ public final class HeartbeatWriter {
         return watch.state();
     }
 
-    /** Begins. To be called once. */
+    /** Starts the heartbeats. To be called once. */
     public void start() {
         topic.listen(new StateTopic.Listener() {
             @Override
@@ -151,20 +150,21 @@ public final class HeartbeatWriter {
 
             @Override
             public void health(Health health) {
-                // Written whatever the health: others judge this daemon by it.
+                // The heartbeat is written regardless of health, because other daemons decide by it whether this one is
+                // alive.
             }
         });
     }
 
-    /** Counts on from the last run: the clock may have been set back since. */
+    /** Continues the count of the previous run, because the clock may have been set back since. */
     private void begin(long last) {
         beat = Math.max(last, nowMs.getAsLong());
         check();
     }
 
     /**
-     * A heartbeat of this node that is not ours is another daemon's: whoever began first is fenced by its next write. Or somebody
-     * forged it, and ours have to count on from there to be seen.
+     * Handles a heartbeat of this node. If this daemon did not write it, another daemon did, and the one that started first is fenced by
+     * its next write. Or it was forged, and this daemon must continue from its count to be seen.
      */
     private void arrived(StateRecord record, long read) {
         beat = Math.max(beat, read);
@@ -194,7 +194,7 @@ public final class HeartbeatWriter {
         long time = nowMs.getAsLong();
         // Also when the wall clock was set back.
         boolean due = lastMs == Long.MIN_VALUE || time - lastMs >= interval.toMillis() || time < lastMs;
-        // One write at a time: a state topic that cannot be written must not gather a backlog of old heartbeats.
+        // One write at a time: a state topic that cannot be written must not accumulate a backlog of old heartbeats.
         if (beat - time > MOST_AHEAD.toMillis()) {
             if (!writing && due) {
                 restartCount(time);

@@ -4,7 +4,7 @@ package io.kmirrord.daemon.coordinator.heartbeat;
 /**
  * Health of the daemon beside a node. Immutable.
  *
- * @param silentMs since its last heartbeat arrived here; -1 if none ever did
+ * @param silentMs time since this daemon received its last heartbeat; -1 if none ever did
  */
 public record NodeHealth(Kind kind, long silentMs) {
 
@@ -13,9 +13,9 @@ public record NodeHealth(Kind kind, long silentMs) {
         LIVE,
         /** Alive, but its bridge is not linked. */
         NOT_LINKED,
-        /** No heartbeat for too long, or never one. */
+        /** No recent heartbeat, or none at all. */
         SILENT,
-        /** Not watched for long enough to decide. */
+        /** Not monitored for long enough to decide. */
         UNKNOWN
     }
 
@@ -23,7 +23,7 @@ public record NodeHealth(Kind kind, long silentMs) {
         return kind == Kind.LIVE;
     }
 
-    /** Returns what is wrong, for operators. */
+    /** Returns a description of the problem, for operators. */
     public String text() {
         return switch (kind) {
             case LIVE -> "alive";

@@ -31,7 +31,7 @@ final class ServedRequests {
     private final EventQueue queue;
     private final Supplier<CompletableFuture<Boolean>> query;
 
-    /** Of the connection that was queried; null if a query is due. */
+    /** The handshake of the connection that was queried; null if a query is due. */
     private Response.@Nullable Hello queried;
 
     private boolean supported;

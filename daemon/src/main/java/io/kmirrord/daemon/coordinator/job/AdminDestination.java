@@ -39,12 +39,12 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
- * Implements {@link DestinationAccess} with an Admin client and a producer id drain, which the caller owns.
- * Thread-safe; futures complete on a thread of theirs.
+ * Implements {@link DestinationAccess} with an Admin client and a producer id drain, which the caller owns. Thread-safe; futures complete
+ * on their threads.
  */
 public record AdminDestination(Admin admin, ProducerIdDrain drain, LeaderTransactions transactions)
         implements DestinationAccess {
-    /** A partition without a leader is not waited for any longer. */
+    /** The longest wait for a partition without a leader. */
     private static final int OFFSETS_MS = 10_000;
 
     /** A running voter fetches at least twice a second. */

@@ -26,7 +26,7 @@ import java.util.function.LongSupplier;
  * @param configs of topics of the destination
  * @param accounts of the destination
  * @param acls of the destination
- * @param commits commits offsets of a mirror's groups of a type; made once for each lease
+ * @param commits commits offsets of a mirror's groups of a type; created once for each lease
  * @param stateTopic name of the state topic
  * @param progressTopic name of the progress topic
  * @param nodeId of the local node

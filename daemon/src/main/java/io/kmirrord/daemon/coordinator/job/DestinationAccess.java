@@ -17,18 +17,18 @@ import org.apache.kafka.common.TopicPartition;
 /** Requests of coordinators to the destination cluster. Thread-safe; does not block. */
 public interface DestinationAccess {
 
-    /** Asks for the registered nodes, those that are down included. */
+    /** Requests the registered nodes, including those that are down. */
     CompletableFuture<Nodes> nodes();
 
-    /** Asks for topics; one that does not exist is not in the answer. */
+    /** Describes topics. A topic that does not exist is omitted from the result. */
     CompletableFuture<Described> describe(Set<String> names);
 
-    /** As {@link #describe}, without those that cannot be described. */
+    /** Like {@link #describe}, but omits topics that cannot be described. */
     default CompletableFuture<Map<String, Topic>> topics(Set<String> names) {
         return describe(names).thenApply(Described::topics);
     }
 
-    /** Asks for the ids of topics; one that does not exist, or cannot be described, is not in the answer. */
+    /** Requests the ids of topics. A topic that does not exist or cannot be described is omitted from the result. */
     default CompletableFuture<Map<String, UUID>> topicIds(Set<String> names) {
         return topics(names).thenApply(found -> {
             Map<String, UUID> ids = new HashMap<>();
@@ -43,7 +43,7 @@ public interface DestinationAccess {
     /** Requests {@code default.replication.factor} of a running broker. */
     CompletableFuture<Integer> defaultReplicationFactor(int broker);
 
-    /** Requests the configs of a running broker. A value that Kafka hides, as those of plugins, is empty. */
+    /** Requests the configs of a running broker. A value that Kafka hides, such as those of plugins, is empty. */
     CompletableFuture<Map<String, String>> brokerConfigs(int broker);
 
     /**
@@ -57,35 +57,35 @@ public interface DestinationAccess {
     CompletableFuture<Void> deleteTopic(UUID id);
 
     /**
-     * Puts the replicas of partitions in another order, whose first is preferred as leader, and asks for its election. No
-     * replica is added or removed, and a reassignment in progress continues.
+     * Reorders the replicas of partitions, and requests the election of the new preferred leader. No replica is added or removed, and a
+     * reassignment in progress continues.
      */
     CompletableFuture<Void> prefer(Map<TopicPartition, List<Integer>> replicas);
 
     /**
-     * Takes producer ids from every registered broker until each gives one that is high enough. Idempotent.
+     * Drains producer ids from every registered broker until each returns one that is high enough. Idempotent.
      *
-     * @param nodes as {@link #nodes} returned them: another request for them might go to the broker that hangs
+     * @param nodes the result of {@link #nodes}; another request for them might go to the unresponsive broker
      * @param least 1 or more
-     * @param within after which brokers that are not there yet are given up
+     * @param within the timeout for brokers that have not reached that id
      */
     CompletableFuture<DrainReport> drainProducerIds(Nodes nodes, long least, Duration within);
 
-    /** Asks where logs end; a partition that does not answer is not in the answer. */
+    /** Requests log end offsets. A partition that does not respond is omitted from the result. */
     CompletableFuture<Map<TopicPartition, Long>> ends(Set<TopicPartition> partitions);
 
-    /** Requests the offsets after the last records in tiered storage; a partition without any is not in the answer. */
+    /** Requests the offsets after the last records in tiered storage; a partition without any is omitted from the result. */
     CompletableFuture<Map<TopicPartition, Long>> uploadedEnds(Set<TopicPartition> partitions);
 
     /**
-     * Asks for figures of logs; a partition that does not answer is not in the answer.
+     * Requests log statistics. A partition that does not respond is omitted from the result.
      *
      * @param leaders node by partition
      */
     CompletableFuture<Map<TopicPartition, LogFigures>> figures(Map<TopicPartition, Integer> leaders);
 
     /**
-     * Figures of a log.
+     * Statistics of a log.
      *
      * @param newestMs greatest timestamp, -1 if there is none
      * @param newestAt offset of the record that has it
@@ -98,7 +98,7 @@ public interface DestinationAccess {
      *
      * @param addresses of the registered brokers, fenced ones included, by id
      * @param controllers ids of the voters of the metadata quorum
-     * @param unguarded what is wrong with the storage bridges of controllers, by id; none is known to be until they are checked
+     * @param unguarded the problems of the controllers' storage bridges, by id; empty until they are checked
      * @param fenced brokers that the active controller has fenced
      * @param silent voters that do not fetch from the active controller
      */
@@ -160,7 +160,7 @@ public interface DestinationAccess {
     /**
      * Topics, by name.
      *
-     * @param unreadable why some cannot be described, such as a missing right
+     * @param unreadable why some cannot be described, such as a missing permission
      */
     record Described(Map<String, Topic> topics, Map<String, String> unreadable) {
         public Described {

@@ -47,8 +47,8 @@ public record DownNodes(Set<Integer> ignored, Set<Integer> equipped, boolean sta
     }
 
     /**
-     * Returns the brokers that must be drained of old producer ids. A fenced broker can be alive and still hold such ids, so
-     * it is exempt only after an earlier drain or on the operator's word.
+     * Returns the brokers that must be drained of old producer ids. A fenced broker can be alive and still hold such ids, so it is exempt
+     * only after an earlier drain or by the operator's override.
      *
      * @param sameRange whether the ids are in the range that every start of this mirror reserves first
      */

@@ -5,9 +5,9 @@ import io.kmirrord.statemachine.view.RecordKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delays the rejection of a start until Kafka has had time to report a dead node as down. Connections to such a node fail
- * immediately, but its broker is fenced only after the session timeout, and its voter counts as silent only after 10 s.
- * Until then it cannot be told from a running node without a bridge.
+ * Delays the rejection of a start until Kafka has had time to report a dead node as down. Connections to such a node fail immediately, but
+ * its broker is fenced only after the session timeout, and its voter counts as silent only after 10 s. Until then it cannot be
+ * distinguished from a running node without a bridge.
  *
  * <p>Tracks one request at a time. Confined to one thread; times are milliseconds of the wall clock, like a request's expiry.
  */

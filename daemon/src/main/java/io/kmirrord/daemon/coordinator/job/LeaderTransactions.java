@@ -29,7 +29,7 @@ import org.apache.kafka.common.requests.DescribeConfigsRequest;
 import org.apache.kafka.common.requests.DescribeConfigsResponse;
 
 /**
- * Has the leaders report which mirror partitions have a transactional producer. DescribeProducers returns every idempotent producer too,
+ * Queries the leaders for which mirror partitions have a transactional producer. DescribeProducers returns every idempotent producer too,
  * so it serves only the partitions that no bridge reports. Thread-safe; does not block.
  */
 public final class LeaderTransactions {

@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls that the jobs of a mirror have in common. They wait for their answer, and fail as {@link Calls} says. Thread-safe.
+ * Calls that the jobs of a mirror share. They block until the response arrives, and fail as {@link Calls} describes. Thread-safe.
  *
  * @param heartbeats confined to the queue
  * @param proposed the definition of a mirror that is checked before it is created
@@ -55,13 +55,13 @@ public record MirrorCalls(
         return state.nowMs();
     }
 
-    /** Reads what is known of the mirror; empty if it is gone. */
+    /** Reads the mirror's state; empty if the mirror was deleted. */
     public Optional<MirrorFacts> facts() {
         long now = nowMs();
         return state.readOwn(view -> MirrorFacts.read(view, mirror(), definition(view), now));
     }
 
-    /** Writes the outcome of a request; node and time are filled in here. */
+    /** Writes the outcome of a request, and fills in the node and time. */
     public void answer(RecordKey.Request key, RecordValue.Outcome outcome) {
         RecordValue.Outcome own = new RecordValue.Outcome(
                 outcome.done(),
@@ -76,7 +76,7 @@ public record MirrorCalls(
         }
     }
 
-    /** Asks for the nodes of the destination, and for what is wrong with the storage bridges of its controllers. */
+    /** Requests the destination's nodes, and the problems of its controllers' storage bridges. */
     public DestinationAccess.Nodes nodes() {
         DestinationAccess.Nodes nodes = await(parts.destination()::nodes);
         Set<Integer> controllers = downNodes().toCheck(nodes).controllers();
@@ -90,7 +90,7 @@ public record MirrorCalls(
         return state.readOwn(view -> TieredSupport.missing(view, now));
     }
 
-    /** Returns why the tiered topics that the settings ask for cannot be created, or null. */
+    /** Returns why the tiered topics that the settings require cannot be created, or null. */
     public @Nullable Refusal checkTieredSupport(MirrorSettings settings) {
         List<Integer> old = settings.configs().createsTiered() ? withoutTieredSupport() : List.of();
         return old.isEmpty()

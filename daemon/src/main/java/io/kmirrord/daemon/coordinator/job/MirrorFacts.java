@@ -27,10 +27,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param own newest desired state by topic
  * @param withState ids of own topics of which any partition ever had a state
- * @param elsewhere why a topic is not free, by name: another mirror has not stopped it
- * @param starts open requests to start topics, or to say what that would do
- * @param deletedAtSource by topic id, how many partitions are FAILED in the present generation because the source has no
- *     such topic any more
+ * @param elsewhere why a topic is unavailable, by name: another mirror has not stopped it
+ * @param starts open requests to start topics, or to preview a start
+ * @param deletedAtSource by topic id, how many partitions are FAILED in the current generation because the source no longer has the topic
  * @param reports on topics that discovery skipped
  */
 public record MirrorFacts(
@@ -59,7 +58,7 @@ public record MirrorFacts(
         return read(view, mirror, view.mirror(mirror), nowMs);
     }
 
-    /** As the other, with a definition that need not be stored. */
+    /** Like the other overload, but with a definition that need not be stored. */
     static Optional<MirrorFacts> read(StateView view, String mirror, Optional<RecordValue.Mirror> defined, long nowMs) {
         return defined.map(definition -> {
             Set<UUID> withState = new HashSet<>();
@@ -145,7 +144,7 @@ public record MirrorFacts(
                 reports);
     }
 
-    /** Returns whether it had topics and all of them were stopped: the next start begins anew. */
+    /** Returns whether the mirror had topics and all of them are stopped, so that the next start resets its patterns. */
     public boolean isOver() {
         return !own.isEmpty()
                 && own.values().stream().allMatch(topic -> topic.desired().state() == Desired.STOPPED);
@@ -159,7 +158,7 @@ public record MirrorFacts(
                 && state.failure().code() == FailureCode.SOURCE_TOPIC_DELETED;
     }
 
-    /** Reads why topics are not free for a mirror, by name, on the view's thread. */
+    /** Reads why topics are unavailable to a mirror, by name, on the view's thread. */
     public static Map<String, String> elsewhere(StateView view, String mirror) {
         Map<String, Map<UUID, String>> unstopped = new HashMap<>();
         for (PartitionId id : view.partitions()) {

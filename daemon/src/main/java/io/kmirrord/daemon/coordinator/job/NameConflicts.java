@@ -15,15 +15,15 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
- * Removes the source topics that cannot be created on the destination under the mirror's name for them. A cluster has each
- * topic id once, and partitions are found by id: a desired state with the id of a topic of another name would point at that
- * topic's records. Mirrors without a prefix are checked too, because the source can have a prefixed copy. Stateless.
+ * Removes the source topics that cannot be created on the destination under the mirror's name for them. A cluster has each topic id once,
+ * and partitions are found by id: a desired state with the id of a topic of another name would point at that topic's records. Mirrors
+ * without a prefix are checked too, because the source can have a prefixed mirror topic. Stateless.
  */
 public final class NameConflicts {
     private NameConflicts() {}
 
     /**
-     * As {@link #without}, for the topics that the mirror matches and does not have yet.
+     * Like {@link #without}, for the topics that the mirror matches and does not have yet.
      *
      * @param meant whether the mirror's patterns match a topic
      */
@@ -32,7 +32,7 @@ public final class NameConflicts {
         return without(calls, facts, source, topic -> !facts.own().containsKey(topic) && meant.test(topic));
     }
 
-    /** As {@link #withoutNew}, but keeps the conflicting topics, whose records a comparison must count as missing. */
+    /** Like {@link #withoutNew}, but keeps the conflicting topics, whose records a comparison must count as missing. */
     public static SourceTopics withoutCopies(
             MirrorCalls calls, MirrorFacts facts, SourceTopics source, Predicate<String> meant) {
         Map<String, String> copies = withoutNew(calls, facts, source, meant).copies();

@@ -11,16 +11,16 @@ import java.util.TreeSet;
 import java.util.function.IntFunction;
 
 /**
- * Checks that every broker of the destination has a storage bridge and a daemon, and every controller a storage bridge: without that
- * nothing may be started. A value.
+ * Checks that every broker of the destination has a storage bridge and a daemon, and every controller a storage bridge. No topic may start
+ * otherwise. Immutable.
  */
 public sealed interface NodeCheck {
-    /** Under which the fences are kept in the metadata log; no node may have it. */
+    /** The node id under which the fences are stored in the metadata log; no real node may use it. */
     int RESERVED = Integer.MAX_VALUE;
 
     record Fine() implements NodeCheck {}
 
-    /** Some nodes were not watched for long enough. */
+    /** Some nodes have not been monitored for long enough. */
     record NotYet() implements NodeCheck {}
 
     record Missing(Refusal refusal) implements NodeCheck {}

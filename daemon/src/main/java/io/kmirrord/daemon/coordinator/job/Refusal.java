@@ -6,10 +6,10 @@ import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.Skipped;
 
 /**
- * Reason why something is not started, or not as the source has it. Immutable.
+ * The reason why an item is not started, or differs from the source. Immutable.
  *
- * @param text names the bad value, the accepted ones and what to do
- * @param untilDown only nodes cause it that would be exempt if Kafka reported them as down; see {@link DownWait}
+ * @param text names the invalid value, the accepted values and the remedy
+ * @param untilDown whether it is caused only by nodes that would be exempt if Kafka reported them as down; see {@link DownWait}
  * @param clauses the parts of the text, for summaries
  */
 public record Refusal(RefusalCode code, String text, boolean untilDown, Clauses clauses) {

@@ -43,8 +43,8 @@ record Reordering(Admin admin) {
     }
 
     /**
-     * Returns the request that gives a partition under reassignment an order; empty if the order has other replicas. Kafka keeps its lists
-     * of adding and removing replicas unless a request implies new ones, and puts the replicas that a request omits last. Pure.
+     * Returns the request that reorders the replicas of a partition under reassignment; empty if the order has other replicas. Kafka keeps
+     * its lists of adding and removing replicas unless a request implies new ones, and puts the replicas that a request omits last. Pure.
      */
     static Optional<List<Integer>> target(List<Integer> order, PartitionReassignment running) {
         if (!Set.copyOf(order).equals(Set.copyOf(running.replicas()))) {
@@ -79,7 +79,7 @@ record Reordering(Admin admin) {
                 : Answers.future(admin.listPartitionReassignments(partitions).reassignments());
     }
 
-    /** A partition whose order is rejected, as its topic was just deleted, keeps no other from its election. */
+    /** A rejected reordering, for example of a topic that was just deleted, does not prevent the elections of other partitions. */
     private CompletableFuture<Void> order(Map<TopicPartition, List<Integer>> replicas, boolean reassigning) {
         Map<TopicPartition, Optional<NewPartitionReassignment>> orders = new HashMap<>();
         replicas.forEach((partition, order) -> orders.put(partition, Optional.of(new NewPartitionReassignment(order))));

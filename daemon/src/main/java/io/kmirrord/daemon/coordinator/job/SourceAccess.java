@@ -18,13 +18,15 @@ import java.util.concurrent.CompletableFuture;
 /** Requests of coordinators to the sources. Thread-safe; does not block. Messages of failures are shown to operators. */
 public interface SourceAccess {
 
-    /** Asks a mirror's source for every topic that its principal may describe. */
+    /** Lists all topics of a mirror's source that its principal may describe. */
     CompletableFuture<SourceListing> allTopics(String mirror);
 
     /** Returns the Admin client of a mirror's source cluster. */
     CompletableFuture<SourceAdmin> admin(String mirror);
 
-    /** Asks by which mirrors a mirror's source has topics, by topic; those that it has of its own are left out. */
+    /**
+     * Requests the chain of mirrors through which a mirror's source received each topic. Topics that originate on the source are omitted.
+     */
     CompletableFuture<Map<String, List<Hop>>> upstream(String mirror, Map<String, UUID> topics);
 
     /** Requests which of the topics a mirror's source has mirrored from this cluster, by topic. */
@@ -36,12 +38,14 @@ public interface SourceAccess {
     /** Reads the mirror of each RPO limit that a mirror's source enforces without recent confirmations, by the source's topic name. */
     CompletableFuture<Map<String, String>> unconfirmedLimits(String mirror);
 
-    /** Reads the ids of the topics that a mirror's source has from this cluster, and has stopped for a drill. */
+    /** Reads the ids of the topics that a mirror's source has mirrored from this cluster, and has stopped for a drill. */
     CompletableFuture<Set<UUID>> drilled(String mirror);
 
     /** Reads the daemons and mirror topics of a mirror's source; empty if it has no state topic. */
     CompletableFuture<Optional<SourceSite>> site(String mirror);
 
-    /** Asks what the source says of a mirror of this partition from here, so what both have in common. */
+    /**
+     * Requests the position up to which the source has mirrored this partition from this cluster, which is the part that both logs share.
+     */
     CompletableFuture<SourcePosition> position(PartitionId partition, String topic);
 }

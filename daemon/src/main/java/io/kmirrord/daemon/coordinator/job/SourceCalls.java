@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Source of one mirror, for the jobs of its coordinator. Calls wait for their answer, and fail as {@link Calls} says. A source that
- * kept a job waiting in vain is not asked again for some seconds: the jobs would wait for it one after the other. Thread-safe.
+ * The source of one mirror, for the jobs of its coordinator. Calls block until the response arrives, and fail as {@link Calls} describes.
+ * After a timeout, the source is not queried for a few seconds, because each job would otherwise wait for it in turn. Thread-safe.
  */
 public final class SourceCalls {
     private static final Duration LONG = Duration.ofSeconds(1);
@@ -71,14 +71,14 @@ public final class SourceCalls {
         silence = null;
     }
 
-    /** Asks for every topic that the mirror's principal may describe. */
+    /** Lists all topics that the mirror's principal may describe. */
     public SourceListing allTopics() {
         return ask("", () -> sources.allTopics(state.mirror()));
     }
 
     /**
-     * Asks by which mirrors the source has topics, by topic; those that it has of its own are left out. That takes long where a
-     * partition of its state topic has no leader, which says nothing of other questions.
+     * Requests the chain of mirrors through which the source received each topic; topics that originate on the source are omitted. This is
+     * slow if a partition of the source's state topic has no leader, which does not imply that other requests would be.
      */
     public Map<String, List<Hop>> upstream(Map<String, UUID> topics) {
         return await(() -> sources.upstream(state.mirror(), topics));
@@ -93,18 +93,17 @@ public final class SourceCalls {
         return ask("the source is not responding", admin::clusterId);
     }
 
-    /** Returns its admin side, whichever cluster that is. */
+    /** Returns the source's admin interface without verifying the cluster id. */
     public SourceAdmin anyAdmin() {
         return await(() -> sources.admin(state.mirror()));
     }
 
     /**
-     * Returns its admin side, if it is the cluster that the mirror was made for: a bootstrap address that leads
-     * elsewhere, to topics of the same names, must not change configs or offsets here
-     * (hazards.md#wrong-source-cluster). Another is forgotten, so that the next question finds the right one where the
-     * address was mended.
+     * Returns the source's admin interface, if it is the cluster that the mirror was created for. A bootstrap address that points to
+     * another cluster with the same topic names must not change configs or offsets on the destination (hazards.md#wrong-source-cluster).
+     * The brokers of a wrong cluster are forgotten, so that the next request reaches the right one once the address is fixed.
      *
-     * @throws NoAnswerException that names both clusters, where it is another
+     * @throws NoAnswerException naming both clusters, if it is another cluster
      */
     public SourceAdmin admin() {
         SourceAdmin admin = anyAdmin();

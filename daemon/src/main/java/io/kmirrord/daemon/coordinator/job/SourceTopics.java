@@ -20,13 +20,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topics of a source that may be mirrored: internal ones are never seen. Immutable.
+ * The topics of a source that may be mirrored: internal topics are never included. Immutable.
  *
- * @param clusterId null only where the source has none
+ * @param clusterId null only if the source has none
  * @param unavailable why a topic that exists cannot be used, by name
- * @param notAllowed those of them that the source's profile on this host does not allow
- * @param conflicts those of them that the destination cannot have under the mirror's name for them
- * @param copies why a topic is ignored, by name: it is the source's copy of a destination topic
+ * @param notAllowed the unavailable topics that the source's profile on this host does not allow
+ * @param conflicts the unavailable topics that the destination cannot have under the mirror's name for them
+ * @param copies why a topic is ignored, by name: it is the source's mirror of a destination topic
  */
 public record SourceTopics(
         @Nullable String clusterId,
@@ -58,16 +58,16 @@ public record SourceTopics(
         return topic != null && own.topicId() != null && !topic.isMirroredAs(own.topicId(), clusterId);
     }
 
-    /** As {@link #mirroredAs}, for the topics that belong to a mirror. */
+    /** Like {@link #mirroredAs}, for the topics that belong to a mirror. */
     public SourceTopics mirroredBy(Map<String, DesiredTopic> own) {
         return mirroredAs(own, DesiredTopic::topicId);
     }
 
     /**
-     * Returns the same with the derived id of each topic that was mirrored before the source assigned it an id, so that it is not
-     * taken for a recreated one. See {@link SourceTopic#isMirroredAs}.
+     * Returns these topics with the derived id of each topic that was mirrored before the source assigned it an id, so that it is not
+     * mistaken for a recreated one. See {@link SourceTopic#isMirroredAs}.
      *
-     * @param local what the destination knows of topics, by name
+     * @param local the destination's information about topics, by name
      */
     public <T> SourceTopics mirroredAs(Map<String, T> local, Function<T, @Nullable UUID> topicId) {
         Map<String, SourceTopic> mirrored = new HashMap<>(topics);

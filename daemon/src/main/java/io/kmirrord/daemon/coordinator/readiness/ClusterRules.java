@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 
-/** Evaluates the destination's brokers, and the way back to the source. Blocks. */
+/** Evaluates the destination's brokers, and the readiness for a failback. Blocks. */
 record ClusterRules(Reads reads) {
     /** Generous, because it compares the clocks of two sites. */
     private static final Duration SILENT_AFTER = Duration.ofMinutes(2);
@@ -88,7 +88,7 @@ record ClusterRules(Reads reads) {
                 : ReadinessItem.of(Risk.MIN_ISR_NOT_RAISABLE, lower, List.of());
     }
 
-    /** Returns 0 for a topic that the destination lacks. */
+    /** Returns 0 for a topic that is missing on the destination. */
     private int fewest(String name, Function<DestinationAccess.Partition, List<Integer>> brokers) {
         return Stream.ofNullable(reads.topics().get(name))
                 .flatMap(topic -> topic.partitions().stream())

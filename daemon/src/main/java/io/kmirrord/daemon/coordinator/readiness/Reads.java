@@ -247,7 +247,7 @@ final class Reads {
         return Optional.ofNullable(answer.acls());
     }
 
-    /** Returns kmirrord on the source; empty if the source has no state topic. */
+    /** Returns the kmirrord installation on the source; empty if the source has no state topic. */
     Optional<SourceSite> site() {
         return site.get(
                 () -> source(Permission.TOPICS, admin -> calls.parts().source().site(calls.mirror())));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Evaluates whether a mirror's applications would come back after a disaster, for mirrorctl check and the heartbeat.
+ * Evaluates whether a mirror's applications would recover after a disaster, for mirrorctl check and the heartbeat.
  *
  * <p>Threads: evaluations block, and run one after the other on kmirrord-readiness-MIRROR. Each item has a short-lived thread.
  */

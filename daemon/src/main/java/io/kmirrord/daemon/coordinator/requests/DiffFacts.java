@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * Input of a comparison from the state topic, copied out of the view. Immutable.
  *
  * @param settings null if the mirror's settings cannot be used
- * @param states of the partitions of the mirror's topics, of their present generation
- * @param memories what was taken over of topics' configs in their present generation
+ * @param states of the partitions of the mirror's topics, in their current generation
+ * @param memories the configs that were synced for each topic in its current generation
  * @param configNotes reports of the last round about configs, by topic and key
  * @param groupNotes reports of the last round about groups, by group, and by group and partition
  */
@@ -76,7 +76,7 @@ record DiffFacts(
         return notes;
     }
 
-    /** Topics that should be mirror topics, of those that are meant. */
+    /** Returns the selected topics that should be mirror topics. */
     Set<String> mirrored(Predicate<String> meant) {
         Set<String> names = new TreeSet<>();
         mirror.own().forEach((name, desired) -> {
@@ -87,7 +87,7 @@ record DiffFacts(
         return names;
     }
 
-    /** Topics whose configs are followed at present. */
+    /** Returns the topics whose configs are currently synced. */
     Set<String> followed() {
         Set<String> names = new TreeSet<>();
         states.forEach((partition, state) -> {

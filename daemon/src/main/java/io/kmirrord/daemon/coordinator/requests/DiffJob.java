@@ -46,9 +46,9 @@ public record DiffJob(
     private static final Logger LOG = LoggerFactory.getLogger(DiffJob.class);
     /** Time reserved for writing the outcome before the request expires. */
     private static final Duration MARGIN = Duration.ofSeconds(1);
-    /** Of one reading. */
+    /** The time limit of one read. */
     private static final Duration AT_MOST = Duration.ofSeconds(20);
-    /** Readings one after the other: topics of the source, groups there, groups here, their configs. */
+    /** The number of sequential reads: source topics, source groups, destination groups, and their configs. */
     private static final int IN_A_ROW = 4;
 
     private static final DiffCodec CODEC = new DiffCodec();

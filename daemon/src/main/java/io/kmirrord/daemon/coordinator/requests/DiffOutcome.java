@@ -31,9 +31,9 @@ final class DiffOutcome {
     }
 
     /**
-     * Returns the outcome for a source that does not answer.
+     * Returns the outcome for a source that does not respond.
      *
-     * @param waited for its answer
+     * @param waited the time spent waiting for its response
      */
     static Outcome noSource(@Nullable Throwable problem, Duration waited) {
         if (problem instanceof TimeoutException) {

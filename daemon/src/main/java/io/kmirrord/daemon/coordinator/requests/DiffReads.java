@@ -50,15 +50,15 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads both sides of each subject and compares them. Nothing of it waits longer than its limit, and no subject waits for another.
- * Reads only. Immutable; blocks.
+ * Reads each subject from both clusters and compares them. No read exceeds its time limit, and no subject waits for another. Read-only.
+ * Immutable; blocks.
  *
- * @param source topics of the source that the mirror means, and those that it has
- * @param unavailable why topics of the source cannot be used, by name
+ * @param source the source topics that the mirror matches or already has
+ * @param unavailable why source topics cannot be used, by name
  * @param meant whether a topic is requested
- * @param roundMs when the last round of the sync of groups ended, wall clock; -1: none
- * @param acls decides what a sync of ACLs would do
- * @param limit of one reading
+ * @param roundMs wall-clock end of the last group sync round; -1 if there was none
+ * @param acls decides what an ACL sync would do
+ * @param limit the time limit of one read
  */
 record DiffReads(
         MirrorCalls calls,
@@ -69,10 +69,10 @@ record DiffReads(
         long roundMs,
         Supplier<AclRound> acls,
         Duration limit) {
-    /** Rounds may take their time, too. */
+    /** The group sync counts as running for this many intervals after its last round, because a round can be slow. */
     private static final int ROUNDS = 3;
 
-    /** Compares all of some subjects, at the same time; the parts are in their order. */
+    /** Compares the subjects concurrently, and returns the parts in the same order. */
     List<Part> compare(List<Subject> subjects) {
         return Calls.all(
                 "kmirrord-diff",
@@ -183,7 +183,7 @@ record DiffReads(
         return answer == null ? null : answer.configs();
     }
 
-    /** A topic that is not there is reported as a topic. */
+    /** Omits missing topics, which the comparison of topics reports. */
     private static List<Unread> denied(Side side, Map<String, ConfigAnswer> answers) {
         Set<String> names = new TreeSet<>();
         Set<String> reasons = new TreeSet<>();
@@ -219,7 +219,7 @@ record DiffReads(
         });
         long intervalMs = settings.groups().intervalMs();
         boolean syncing = roundMs >= calls.nowMs() - ROUNDS * intervalMs;
-        // One after the other: what is read here is no older than what it is compared with.
+        // Read sequentially, so that the destination's offsets are no older than the source's.
         Reading<GroupReading> theirs = there(source -> GroupReading.of(source.groups(), scope));
         Reading<GroupReading> ours =
                 Reading.of(() -> GroupReading.of(calls.parts().groups(), scope), limit);

@@ -59,17 +59,17 @@ final class GroupsLeft {
     private final Set<String> notes = new TreeSet<>();
     private Map<TopicPartition, StopOffsets> stops = Map.of();
 
-    /** The situation, which decides what a group that differs means. */
+    /** The phase of the move, which determines how a group with different offsets is treated. */
     enum Rule {
         /** Before the stop of a promotion: the source's consumers must have stopped committing. */
         PROMOTING,
-        /** After it: no sync can follow. */
+        /** After the stop of a promotion: no sync can follow. */
         PROMOTED,
         /** Before the stop of a switchover: consumers keep committing, so the offsets from before the sync must arrive. */
         SWITCHING,
         /** The same, but a group may have members or later offsets on the destination. */
         SWITCHING_CONFIRMED,
-        /** After it: later commits only lead to records being read again. */
+        /** After the stop of a switchover: later commits only cause records to be consumed again. */
         SWITCHED
     }
 
@@ -123,12 +123,12 @@ final class GroupsLeft {
         return List.copyOf(obstacles);
     }
 
-    /** Returns what does not prevent a promotion, such as groups that keep their own offsets on the destination. */
+    /** Returns the findings that do not prevent a promotion, such as groups that keep their own offsets on the destination. */
     List<String> notes() {
         return List.copyOf(notes);
     }
 
-    /** Takes the items that the final sync skipped. */
+    /** Records the items that the final sync skipped. */
     void synced(List<Skipped> skipped) {
         for (Skipped one : skipped) {
             if (!SyncReason.isProblem(one.reason())) {
@@ -151,7 +151,7 @@ final class GroupsLeft {
         }
     }
 
-    /** Takes offsets that the source no longer has. The sync removes those that it wrote, unless it gave a reason. */
+    /** Handles offsets that the source no longer has. The sync removes those that it wrote, unless it gave a reason. */
     void deleted(OffsetsLeft.Left left, GroupType type) {
         String text = "group " + left.group() + " has offsets in " + left.topic()
                 + " on the destination that the source no longer has";
@@ -207,7 +207,7 @@ final class GroupsLeft {
             }
         }
         if (isSwitching() && !ahead.isEmpty()) {
-            // The sync came after the reading, so it may just have brought later commits.
+            // The sync ran after the read, so it may just have synced later commits.
             GroupOffsets later = await(() -> sourceGroups.offsets(Set.copyOf(ahead.keySet())));
             ahead.keySet()
                     .removeIf(group -> later.offsets().containsKey(group)

@@ -18,9 +18,9 @@ record Obstacle(Kind kind, String cause, String text) {
         NOT_MIRRORED,
         /** A partition is in a state in which it cannot catch up. */
         NOT_MIRRORING,
-        /** Waiting does not remove it. */
+        /** Waiting does not resolve the obstacle. */
         LASTING,
-        /** Waiting may remove it. */
+        /** Waiting may resolve the obstacle. */
         PASSING
     }
 
@@ -65,7 +65,7 @@ record Obstacle(Kind kind, String cause, String text) {
         return new Obstacle(Kind.PASSING, ObstacleLines.cause(item.kind(), item.reason()), text);
     }
 
-    /** Returns whether waiting cannot remove all of them. */
+    /** Returns whether any obstacle cannot be resolved by waiting. */
     static boolean anyLasts(List<Obstacle> obstacles) {
         return obstacles.stream().anyMatch(one -> one.kind() != Kind.PASSING);
     }

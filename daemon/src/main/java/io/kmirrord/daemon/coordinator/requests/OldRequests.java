@@ -14,11 +14,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Finds requests and outcomes that nobody needs any more: whoever asked clears them away, unless it died. Confined to one
- * thread; time is an argument.
+ * Finds abandoned requests and outcomes. The requester normally removes them, unless it has died. Confined to one thread; time is an
+ * argument.
  */
 public final class OldRequests {
-    /** More than clocks of hosts usually differ by, and long enough for whoever looks for the reason of a failure. */
+    /** Exceeds the usual clock skew between hosts, and gives an operator time to investigate a failure. */
     static final long KEEP_NS = 120_000_000_000L;
 
     private record Seen(long expiresMs, long atNs) {}
@@ -26,12 +26,12 @@ public final class OldRequests {
     private final Map<RecordKey.Request, Seen> requests = new HashMap<>();
     private final Set<RecordKey.RequestOutcome> outcomes = new HashSet<>();
 
-    /** Returns whether a record matters here. Pure. */
+    /** Returns whether a record is relevant to this class. Pure. */
     public static boolean follows(StateRecord record) {
         return record.key() instanceof RecordKey.Request || record.key() instanceof RecordKey.RequestOutcome;
     }
 
-    /** Takes a record, in the order in which they were read. */
+    /** Processes a record. Records must be passed in the order in which they were read. */
     public void take(StateRecord record, long nowNs) {
         if (record.key() instanceof RecordKey.Request key) {
             if (record.value() instanceof DaemonRequest request) {

@@ -28,7 +28,7 @@ import org.apache.kafka.common.TopicPartition;
  * one thread; blocks for one check at a time.
  */
 public final class Promotion extends RepeatedCheck.Check {
-    /** A producer that wrote within it, by the source's clock, is named. */
+    /** Producers that wrote within this time, by the source's clock, are reported. */
     private static final Duration LATELY = Duration.ofMinutes(1);
 
     private final Surveyor surveyor;
@@ -121,7 +121,7 @@ public final class Promotion extends RepeatedCheck.Check {
         }
     }
 
-    /** The producers are an extra: without them the partitions are reported all the same. */
+    /** The producers are optional detail: the partitions are reported even without them. */
     private Map<TopicPartition, List<String>> producers(Set<TopicPartition> written) {
         try {
             SourceAdmin source = calls.source().admin();

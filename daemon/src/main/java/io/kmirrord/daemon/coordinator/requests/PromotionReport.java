@@ -41,7 +41,7 @@ final class PromotionReport {
      * Returns the outcome of a promotion that leaves something behind.
      *
      * @param obstacles at least one
-     * @param timedOut whether the request's time is over
+     * @param timedOut whether the request has timed out
      */
     static Outcome notDone(List<Obstacle> obstacles, boolean timedOut) {
         List<Obstacle> sorted =
@@ -72,7 +72,7 @@ final class PromotionReport {
     /**
      * Describes the partitions that were written to last.
      *
-     * @param producers who wrote lately, by partition
+     * @param producers the recent producers, by partition
      */
     static String writes(Set<TopicPartition> written, Map<TopicPartition, List<String>> producers) {
         List<String> texts = written.stream()

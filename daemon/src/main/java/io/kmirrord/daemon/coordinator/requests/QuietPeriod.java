@@ -9,7 +9,7 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out for how long the source's end offsets have been unchanged. Confined to one thread; time is an argument. */
+/** Measures how long the source's end offsets have been unchanged. Confined to one thread; time is an argument. */
 final class QuietPeriod {
     private final long periodNs;
     private @Nullable Map<TopicPartition, Long> ends;
@@ -21,7 +21,7 @@ final class QuietPeriod {
     }
 
     /**
-     * Takes a reading. Only the time between two readings counts, because a write can fall anywhere within a reading.
+     * Records a reading. Only the time between two readings counts, because a write can fall anywhere within a reading.
      *
      * @param now end offsets
      * @param beganNs before the offsets were requested, on a monotonic clock

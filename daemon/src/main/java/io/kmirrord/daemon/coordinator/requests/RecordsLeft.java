@@ -41,7 +41,7 @@ import org.apache.kafka.common.TopicPartition;
  * Compares the topics of a promotion with the source. Immutable.
  *
  * @param own desired states, by topic
- * @param states of the partitions, in their topic's present generation
+ * @param states of the partitions, in their topic's current generation
  * @param stoppedMs as in the request
  */
 record RecordsLeft(
@@ -87,8 +87,8 @@ record RecordsLeft(
     }
 
     /**
-     * Returns the topics that the promotion answers for, in order. A topic that was stopped earlier is among them, so that a
-     * repeated command does not succeed where the first one failed, unless it is excluded or gone from the source.
+     * Returns the topics that the promotion covers, in order. A topic that was stopped earlier is among them, so that a repeated command
+     * does not succeed where the first one failed, unless it is excluded or deleted from the source.
      */
     List<String> topics() {
         return survey.topics().entrySet().stream()
@@ -141,7 +141,7 @@ record RecordsLeft(
         return Objects.requireNonNull(survey.topics().get(name));
     }
 
-    /** Returns what the source has of one of the {@link #topics} and the destination lacks, or may lack. */
+    /** Returns the data of one of the {@link #topics} that the source has and the destination lacks, or may lack. */
     List<Obstacle> of(String name) {
         SourceSurvey.Topic topic = topic(name);
         DesiredTopic desired = own.get(name);

@@ -17,13 +17,13 @@ public final class RepeatedCheck {
     /** Time reserved for a last check, and for writing the outcome before the request expires. */
     private static final Duration MARGIN = Duration.ofSeconds(1);
 
-    /** The longest that one survey keeps other requests waiting. */
+    /** The longest time for which one survey can delay other requests. */
     private static final Duration SURVEY_LIMIT = Duration.ofSeconds(60);
 
     /** The most time that is reserved because the last check was slow. */
     private static final Duration SLOW_CHECK = Duration.ofSeconds(5);
 
-    /** Failures of a survey that waiting does not remove. */
+    /** Survey failures that waiting does not resolve. */
     private static final Set<String> FINAL = Set.of("NO_MIRROR", "BAD_PATTERN");
 
     private final MirrorCalls calls;
@@ -33,7 +33,7 @@ public final class RepeatedCheck {
 
     private List<Obstacle> obstacles =
             List.of(Obstacle.passing(Cause.NOT_CHECKED, "the source has not been checked yet"));
-    /** Of the last check that read the source. */
+    /** The obstacles of the last check that read the source. */
     private List<Obstacle> found = List.of();
 
     /** A comparison. */
@@ -75,7 +75,7 @@ public final class RepeatedCheck {
         return null;
     }
 
-    /** An outcome after the expiry is lost: the operator would read of a silent coordinator instead of the obstacles. */
+    /** An outcome after the expiry is lost: the operator would see an unresponsive coordinator instead of the obstacles. */
     private boolean hasTimeForAnother(long lastMs) {
         long neededMs = check.pause().plus(MARGIN).toMillis() + Math.min(lastMs, SLOW_CHECK.toMillis());
         return expiresMs - calls.nowMs() > neededMs;
@@ -102,7 +102,7 @@ public final class RepeatedCheck {
         return null;
     }
 
-    /** The last check before the timeout has little time and can fail by that alone, so earlier findings are kept. */
+    /** The last check before the timeout has little time and can fail for that reason alone, so earlier findings are kept. */
     private void failed(String why) {
         obstacles = Stream.concat(Stream.of(Obstacle.passing(Cause.NOT_CHECKED, why)), found.stream())
                 .toList();

@@ -125,7 +125,7 @@ public record Surveyor(MirrorCalls calls, Supplier<CompletableFuture<DiscoveryJo
                 stable, await(() -> source.logs(stable.starts().keySet())));
     }
 
-    /** A destination topic with another id is not the mirror topic, so its offsets say nothing. */
+    /** A destination topic with another id is not the mirror topic, so its offsets are irrelevant. */
     private LogRanges destinationOffsets(Map<String, UUID> mirrored, DestinationAccess.Described described) {
         Set<TopicPartition> partitions = new HashSet<>();
         described.topics().values().stream()

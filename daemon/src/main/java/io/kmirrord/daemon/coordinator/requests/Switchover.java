@@ -88,7 +88,7 @@ public final class Switchover extends RepeatedCheck.Check {
         return new RepeatedCheck.Compared(found, done);
     }
 
-    /** The listing only informs, so it must leave time to write the outcome. */
+    /** The listing is only informational, so it must leave time to write the outcome. */
     private Duration listingLimit() {
         long leftMs = request.expiresMs() - surveyor.calls().nowMs();
         return Duration.ofMillis(Math.max(0, Math.min(LISTING_MS, leftMs / 4)));
@@ -110,7 +110,7 @@ public final class Switchover extends RepeatedCheck.Check {
                         notes.add("not synced: " + skipped.kind() + " " + skipped.name() + ": " + skipped.text()));
     }
 
-    /** Counts a partition as caught up if the destination has what the source had at the previous check. */
+    /** Counts a partition as caught up if the destination has all records that the source had at the previous check. */
     private SourceSurvey keptUp(SourceSurvey survey) {
         Map<TopicPartition, Long> now = new HashMap<>();
         Map<String, SourceSurvey.Topic> topics = new HashMap<>();

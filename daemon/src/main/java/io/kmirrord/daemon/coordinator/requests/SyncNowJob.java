@@ -20,8 +20,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 
 /**
- * Serves {@code mirrorctl sync}. It runs topic discovery first and then one round of each sync, so that the rounds
- * include new topics. Each of both has its own thread; blocks.
+ * Serves {@code mirrorctl sync}. It runs topic discovery first and then one round of each sync, so that the rounds include new topics. Each
+ * of the two steps has its own thread; blocks.
  */
 public final class SyncNowJob {
     private final MirrorCalls calls;
@@ -50,7 +50,7 @@ public final class SyncNowJob {
         }
     }
 
-    /** Makes a round of each sync, all at the same time, and answers; after {@link #discover}. */
+    /** Runs one round of each sync concurrently, and writes the outcome. To be called after {@link #discover}. */
     public void sync(Map<String, Rounds> syncs) {
         List<Supplier<Boolean>> rounds = new ArrayList<>();
         syncs.forEach((subject, sync) -> rounds.add(() -> round(subject, sync)));
@@ -62,7 +62,7 @@ public final class SyncNowJob {
         calls.answer(key, new RecordValue.Outcome(problems.isEmpty(), message, -1, 0, response.details()));
     }
 
-    /** Returns whether the round was made. */
+    /** Returns whether the round ran. */
     private boolean round(String subject, Rounds sync) {
         try {
             notSynced.put(subject, sync.now().size());

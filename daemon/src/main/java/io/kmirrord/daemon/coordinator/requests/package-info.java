@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Answers mirrorctl promote, diff and sync, and removes expired requests.
+ * Serves mirrorctl promote, diff and sync, and removes expired requests.
  *
  * <p>Threads: jobs block on the mirror's threads and read in parallel on short-lived ones. OldRequests never blocks.
  */

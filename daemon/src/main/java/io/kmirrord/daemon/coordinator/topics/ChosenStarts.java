@@ -22,18 +22,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 
-/** Finds the first offsets of topics that are not copied from their beginning. */
+/** Finds the start offsets of topics that are not replicated from their first record. */
 final class ChosenStarts {
     private ChosenStarts() {}
 
     /**
-     * Asks the source; blocks. A transaction that is open now is copied whole; of one that was open at a time in the past, the
-     * records from before that time are missing.
+     * Queries the source; blocks. A transaction that is open now is replicated in full. If a transaction was open at a start time in the
+     * past, its records from before that time are missing.
      *
      * @param fromMs as in {@link StartRequest}
      * @return by topic and partition
-     * @throws RefusedException naming every topic that has to be copied whole, or does not say where to begin: discovery would
-     *     copy the history of one that is left out
+     * @throws RefusedException naming every topic that must be replicated in full or reports no start offset, because discovery would
+     *     replicate the history of an omitted topic
      */
     static Map<String, Map<Integer, Long>> read(MirrorCalls calls, Collection<SourceTopic> topics, long fromMs) {
         if (fromMs == StartRequest.EARLIEST || topics.isEmpty()) {

@@ -22,12 +22,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Claims topics for a mirror before they are created, so that of two mirrors that find the same topic at the same
- * moment at most one gets it. Their records lie in different partitions of the state topic, so nothing orders them:
- * each writes its desired state, then reads all of the state topic to its end, and asks for creation only where no
- * other mirror claims the topic. Of two claims the one that is written later is read beside the other by its own
- * mirror, which withdraws it. Where both are, both do, and check again after waits of different lengths. A claim counts
- * as won for good once its configs are recorded, before the topic is created; a successor creates what is missing then.
+ * Claims topics for a mirror before they are created, so that at most one of two mirrors that discover the same topic concurrently gets it.
+ * Their records are in different partitions of the state topic, so they are not ordered. Each mirror therefore writes its desired state,
+ * reads the whole state topic to its end, and requests the creation only if no other mirror claims the topic. The mirror that wrote the
+ * later claim sees both claims, and withdraws its own. If both mirrors see both claims, both withdraw, and retry after different delays. A
+ * claim is won permanently once its configs are recorded, before the topic is created; a successor then creates any missing topics.
  * Confined to one thread; blocks.
  */
 public final class Claims {
@@ -58,7 +57,8 @@ public final class Claims {
      * Claims in the state topic.
      *
      * @param lost topics that another mirror has, with the reports about them
-     * @param withdrawn desired states that are removed, so that the topics can be found again; none of a topic that is stopped by now
+     * @param withdrawn desired states that are removed, so that the topics can be discovered again; excludes topics that have been stopped
+     *     since
      */
     record Check(Map<String, Refusal> lost, List<RecordKey.MirrorTopic> withdrawn) {}
 
@@ -94,10 +94,7 @@ public final class Claims {
                 "was claimed by two mirrors concurrently, and this mirror skips it for now: " + why);
     }
 
-    /**
-     * Writes records, claims their topics, and creates those that were won. Where it fails, what was claimed is claimed again by the
-     * job that runs next.
-     */
+    /** Writes records, claims their topics, and creates those that were won. After a failure, the next job claims the same topics again. */
     Result write(List<StateRecord> records, Map<String, CreateTopic> requests) {
         return write(records, requests, false);
     }

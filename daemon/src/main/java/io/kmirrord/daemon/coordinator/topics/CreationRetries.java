@@ -16,7 +16,7 @@ final class CreationRetries {
 
     private final Map<String, Attempt> failed = new HashMap<>();
 
-    /** Returns why topics could not be created, by name, until they are. */
+    /** Returns why topics could not be created, by name, until their creation succeeds. */
     Map<String, String> problems() {
         Map<String, String> problems = new HashMap<>();
         failed.forEach((topic, attempt) -> problems.put(topic, attempt.problem()));
@@ -33,7 +33,7 @@ final class CreationRetries {
         failed.remove(topic);
     }
 
-    /** Puts the next attempt off, longer each time. */
+    /** Postpones the next attempt, with an increasing backoff. */
     void failed(String topic, String problem, long nowMs) {
         Attempt last = failed.get(topic);
         int number = last == null ? 1 : last.number() + 1;

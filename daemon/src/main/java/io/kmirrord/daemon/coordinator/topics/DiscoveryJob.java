@@ -29,8 +29,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Discovers topics that were created or deleted at the source, or deleted at the destination. Reports the topics that
- * it skips. Confined to one thread; blocks. One instance per lease.
+ * Discovers topics that were created or deleted on the source, or deleted on the destination. Reports the topics that it skips. Confined to
+ * one thread; blocks. One instance per lease.
  */
 public final class DiscoveryJob {
     /** The first retry backoff. It doubles up to the discovery interval. */
@@ -51,7 +51,7 @@ public final class DiscoveryJob {
      *
      * @param started topics that are new
      * @param grown topics that have more partitions now
-     * @param stopped topics that were deleted at the source
+     * @param stopped topics that were deleted on the source
      * @param skipped topics that were skipped, with reasons
      */
     public record Found(List<String> started, List<String> grown, List<String> stopped, List<Skipped> skipped) {
@@ -76,7 +76,7 @@ public final class DiscoveryJob {
         this.backoff = backoff(interval);
     }
 
-    /** Waits after failures of what is done at an interval. */
+    /** Returns the retry backoff of a periodic task. */
     public static Backoff backoff(Duration interval) {
         return new Backoff(interval.compareTo(SOONEST) < 0 ? interval : SOONEST, interval);
     }
@@ -87,7 +87,7 @@ public final class DiscoveryJob {
         return next();
     }
 
-    /** Returns how long after the last discovery the next one begins. */
+    /** Returns the delay between the last discovery and the next one. */
     public Duration next() {
         return incomplete == 0 ? interval : backoff.delay(incomplete, ThreadLocalRandom.current());
     }
@@ -120,8 +120,8 @@ public final class DiscoveryJob {
             }
             if (own.state() == Desired.STOPPED
                     || (own.topicId() != null && facts.withState().contains(own.topicId()))) {
-                // A creation whose response was lost can have succeeded. The plan reports a topic that is gone again,
-                // and a stopped one until it is excluded.
+                // A creation whose response was lost can have succeeded. The plan reports a topic that was deleted
+                // again, and a stopped one until it is excluded.
                 claims.retries().forget(topic);
             } else {
                 notes.topic(topic, Refusal.topic(RefusalCode.NOT_CREATED, topic, "was never created: " + why));
@@ -169,7 +169,7 @@ public final class DiscoveryJob {
         DiscoveryPlan plan = DiscoveryPlan.of(
                 withoutExcludedClaims(facts, scope, destination), settings, scope, source, destination);
         plan.refused().forEach((topic, why) -> {
-            // The topic in the way may be one that was promoted, which the usual advice would replace.
+            // The conflicting topic may be one that was promoted, which the usual advice would replace.
             DesiredTopic former =
                     facts.own().containsKey(topic) ? null : stored.own().get(topic);
             notes.topic(

@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Topics that discovery skips, with reasons: for the log once per change of the reason, and for the report. Confined to one thread. */
+/**
+ * Collects the topics that discovery skips, with reasons, for the report and the log. A topic is logged only when its reason changes.
+ * Confined to one thread.
+ */
 final class DiscoveryNotes {
     private static final Logger LOG = LoggerFactory.getLogger(DiscoveryNotes.class);
 
@@ -26,13 +29,13 @@ final class DiscoveryNotes {
         this.mirror = mirror;
     }
 
-    /** Forgets what the last discovery found. */
+    /** Clears the notes of the last discovery. */
     void begin() {
         topics.clear();
         whole.clear();
     }
 
-    /** Notes that nothing, or nothing new, could be searched for. */
+    /** Records that discovery could not run at all, or could not search for new topics. */
     void whole(Refusal why) {
         whole.put(why.code(), why);
     }
@@ -48,7 +51,7 @@ final class DiscoveryNotes {
                 .anyMatch(Refusal::passes);
     }
 
-    /** Returns all of it in order, and logs what was not logged yet. */
+    /** Returns all notes in order, and logs those that have not been logged yet. */
     List<Skipped> end() {
         List<Skipped> skipped = new ArrayList<>();
         whole.values().forEach(why -> skipped.add(why.skipped("mirror", mirror)));

@@ -19,15 +19,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Differences between the source, the destination and the desired states. A value; {@link #of} is pure.
+ * Differences between the source, the destination and the desired states. Immutable; {@link #of} is pure.
  *
- * @param start topics that match and have no desired state at all; none unless some topic of the mirror is mirrored, or a start
- *     matched none yet, so that nothing starts by itself where everything was stopped or paused
+ * @param start matching topics without any desired state. Empty unless the mirror is mirroring a topic or its start has matched none yet,
+ *     so that no topic starts automatically after all were stopped or paused
  * @param create topics with a desired state that the destination lacks and that never had a state
- * @param grow topics with fewer partitions here than at the source, with the source's number
- * @param stop topics that are gone at the source and, all partitions, FAILED by it, where the mirror's settings say that
- *     such topics are stopped
- * @param refused topics that are not as the source has them, and why
+ * @param grow topics with fewer partitions on the destination than on the source, with the source's count
+ * @param stop topics that were deleted on the source and whose partitions have all FAILED for that reason, if the mirror's settings stop
+ *     such topics
+ * @param refused topics that differ from the source's, with the reason
  */
 record DiscoveryPlan(
         List<SourceTopic> start,
@@ -127,7 +127,7 @@ record DiscoveryPlan(
                 && !definition.started().isEmpty();
     }
 
-    /** One check that does not find it is not enough: each partition's own leader must have reported it missing for a while. */
+    /** One check that misses the topic is not enough: the leader of each partition must have reported it missing for a while. */
     private static boolean stops(
             MirrorFacts facts,
             MirrorSettings settings,
@@ -170,7 +170,7 @@ record DiscoveryPlan(
                 .advising("resume it");
     }
 
-    /** Mirroring over local data is for an operator to ask for. */
+    /** Mirroring over local data requires an explicit request from the operator. */
     private static Refusal existsHere(String topic) {
         return Refusal.topic(
                         RefusalCode.EXISTS_AT_DESTINATION,

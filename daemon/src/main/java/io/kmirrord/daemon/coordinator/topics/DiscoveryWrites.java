@@ -41,7 +41,7 @@ record DiscoveryWrites(
         DiscoveryPlan plan) {
     private static final Logger LOG = LoggerFactory.getLogger(DiscoveryWrites.class);
 
-    /** Does it; topics that are skipped are in the notes. */
+    /** Applies the plan, and records skipped topics in the notes. */
     DiscoveryJob.Found run() {
         List<String> stopped = stop();
         List<SourceTopic> create = plan.create().stream()
@@ -106,7 +106,7 @@ record DiscoveryWrites(
         return stopped;
     }
 
-    /** Returns which nodes are not guarded; null if all are. */
+    /** Describes the nodes that are not guarded; null if all are. */
     private @Nullable String missingNodes() {
         String notYet = "not all nodes have sent a heartbeat yet";
         try {
@@ -124,7 +124,7 @@ record DiscoveryWrites(
         }
     }
 
-    /** Adds partitions; returns the topics where that worked, in order. */
+    /** Adds partitions, and returns the topics for which that succeeded, in order. */
     private List<String> grow() {
         Map<String, CompletableFuture<Void>> requested = new TreeMap<>();
         plan.grow()
@@ -153,9 +153,9 @@ record DiscoveryWrites(
     }
 
     /**
-     * Claims and creates what is new, and creates what was claimed before; returns what is new.
+     * Claims and creates the new topics, and creates those that were claimed earlier. Returns the new topics.
      *
-     * @param create claimed before
+     * @param create the topics that were claimed earlier
      */
     private List<String> start(List<SourceTopic> create) {
         List<SourceTopic> all = new ArrayList<>(plan.start());
@@ -192,7 +192,8 @@ record DiscoveryWrites(
             }
         }
         if (calls.facts().filter(DiscoveryPlan::mirrors).isEmpty()) {
-            // A stop came meanwhile, which a new topic would undo: one that is mirrored is enough to go on with others.
+            // A concurrent stop arrived, which a new topic would undo: one mirrored topic is enough for discovery to
+            // start others.
             retries.keySet().removeAll(started);
             records.clear();
             started.clear();

@@ -17,13 +17,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records that clients wrote here and that a start would cut, as the source does not have them. Immutable.
+ * Records that clients wrote on the destination and that a start would truncate, because the source does not have them. Immutable.
  *
- * @param ends where the logs of topics end that are here already, by partition; 0 where that was not seen
+ * @param ends log end offsets of the topics that already exist on the destination, by partition; 0 if unknown
  * @param tails of partitions that have such records, the longest first
- * @param takenOver topics that were stopped here more recently than on the source, as far as the source reports
+ * @param takenOver topics that were stopped more recently on the destination than on the source, as far as the source reports
  * @param unknown number of partitions whose local records could not be counted
- * @param cuts offsets to which partitions would be truncated, also those that lose only the mark of their stop
+ * @param cuts offsets to which partitions would be truncated, including those that lose only the mark of their stop
  */
 record LocalRecords(
         Map<TopicPartition, Long> ends,
@@ -32,7 +32,7 @@ record LocalRecords(
         int unknown,
         Map<TopicPartition, Long> cuts) {
     static final LocalRecords NONE = new LocalRecords(Map.of(), List.of(), Set.of(), 0, Map.of());
-    /** So that the answer fits into a record. */
+    /** Keeps the outcome within the size limit of a record. */
     private static final int MOST_SHOWN = 100;
 
     LocalRecords {
@@ -45,19 +45,19 @@ record LocalRecords(
     }
 
     /**
-     * The end of a log.
+     * The tail of a log.
      *
      * @param from first offset that the source does not have
-     * @param log figures of the whole log
+     * @param log statistics of the whole log
      */
     record Tail(TopicPartition partition, long from, long end, DestinationAccess.LogFigures log) {
 
-        /** Offsets that were written; never falls, whatever retention removed of them since. */
+        /** Returns the number of offsets that were written. It never decreases, even if retention has deleted some of them. */
         long written() {
             return end - from;
         }
 
-        /** Records that are still there, markers of transactions included. */
+        /** Returns the number of records that remain, including transaction markers. */
         long records() {
             return end - Math.max(from, log.start());
         }
@@ -72,8 +72,8 @@ record LocalRecords(
     }
 
     /**
-     * Returns the first offset that the source does not have, as far as both state topics show: where the source
-     * stopped to mirror from here, if that was after the last stop here; else where that stop left off; else 0.
+     * Returns the first offset that the source does not have, according to both state topics. It is the offset at which the source stopped
+     * mirroring from the destination, if that was after the destination's last stop; otherwise the offset of that last stop; otherwise 0.
      */
     static long from(@Nullable Recorded stopped, @Nullable SourcePosition source) {
         if (stopped != null && isTakenOver(stopped, source)) {
@@ -91,12 +91,12 @@ record LocalRecords(
                         && stopped.isReplicatedBy(known.lme(), known.lmo(), known.mirroredBelowEpoch()));
     }
 
-    /** Returns whether the source said what it has from here; it may still mirror from here, or be unreadable. */
+    /** Returns whether the source reported its position. It does not if it is unreadable or still mirrors from the destination. */
     static boolean isAnswer(@Nullable SourcePosition source) {
         return source instanceof SourcePosition.Known || source instanceof SourcePosition.Absent;
     }
 
-    /** Returns whether clients wrote to a topic what a start would cut. */
+    /** Returns whether a start would truncate records that clients wrote to a topic. */
     boolean concerns(String topic) {
         return tails.stream().anyMatch(tail -> tail.partition().topic().equals(topic));
     }
@@ -107,8 +107,8 @@ record LocalRecords(
     }
 
     /**
-     * Returns up to where logs of a topic may be cut, by partition: where they end now, and what was agreed to beyond that, in equal
-     * parts, so that all together stay within it.
+     * Returns the highest log end offsets at which a topic's partitions may be truncated: the current end plus an equal share of the
+     * confirmed surplus, so that the total stays within the confirmed number.
      */
     Map<Integer, Long> bounds(String topic, long confirmed) {
         long beyond = Math.max(0, confirmed - written()) / Math.max(1, ends.size());
@@ -135,7 +135,7 @@ record LocalRecords(
                 : "";
     }
 
-    /** Returns what the start would truncate, without advice. */
+    /** Describes the records that the start would truncate, without advice. */
     String text() {
         String uncounted = "the records written on the destination could not be counted in "
                 + Plural.of(unknown, "partition") + ", which will fail rather than be truncated";

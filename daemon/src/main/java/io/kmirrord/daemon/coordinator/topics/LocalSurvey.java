@@ -37,8 +37,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out what clients wrote to topics that are to start and are here already. It reads offsets and both state topics, so that the
- * topics stay writable until somebody agreed; what is cut exactly is found out by the partitions. Blocks.
+ * Finds the records that clients wrote to topics that are about to start and already exist on the destination. It only reads offsets and
+ * both state topics, so the topics stay writable until the operator confirms. Each partition determines its exact truncation offset later.
+ * Blocks.
  */
 final class LocalSurvey {
     private static final Logger LOG = LoggerFactory.getLogger(LocalSurvey.class);
@@ -65,7 +66,7 @@ final class LocalSurvey {
         }
     }
 
-    /** The last stop of each partition, by whatever mirror. */
+    /** Returns the last stop of each partition, by any mirror. */
     private Map<TopicPartition, Recorded> stops(StateView view) {
         Map<PartitionId, TopicPartition> wanted = new HashMap<>();
         ids.forEach((name, id) -> wanted.put(anyMirror(id), name));
@@ -79,7 +80,7 @@ final class LocalSurvey {
         return stops;
     }
 
-    /** Whatever mirror it was in. */
+    /** Identifies the partition regardless of its mirror. */
     private PartitionId anyMirror(PartitionId id) {
         return new PartitionId(calls.mirror(), id.topicId(), id.partition());
     }
@@ -89,10 +90,10 @@ final class LocalSurvey {
     }
 
     /**
-     * Returns what was written to the topics here.
+     * Returns the records that were written to the topics on the destination.
      *
-     * @param mayWait whether a stop that is under way may be awaited: what clients write once it is done is known only then
-     * @return empty if one is under way
+     * @param mayWait whether a stop in progress may be awaited, because the client writes that follow it are not known earlier
+     * @return empty if a stop is in progress
      */
     Optional<LocalRecords> run(boolean mayWait) {
         if (ids.isEmpty()) {
@@ -172,7 +173,7 @@ final class LocalSurvey {
     }
 
     private record Known(Map<TopicPartition, Recorded> stops, Map<TopicPartition, Long> ends) {
-        /** Returns whether clients can write to it: no stop is under way. */
+        /** Returns whether clients can write to the partition, which requires that no stop is in progress. */
         boolean isOpen(TopicPartition partition) {
             Recorded last = stops.get(partition);
             return last == null || last.state() == StateName.STOPPED;
@@ -186,8 +187,8 @@ final class LocalSurvey {
     }
 
     /**
-     * The source is queried for partitions with local writes, which it may have mirrored from here, and for the first partition of
-     * each stopped topic, which shows the cluster that took the topic over last.
+     * The source is queried for partitions with local writes, which it may have mirrored from the destination, and for the first partition
+     * of each stopped topic, which shows the cluster that took the topic over last.
      */
     private LocalRecords survey(Known known) {
         Map<TopicPartition, CompletableFuture<SourcePosition>> requested = new HashMap<>();
@@ -250,8 +251,8 @@ final class LocalSurvey {
             if (end != null && !known.isWritten(partition)) {
                 ends.put(partition, end);
             } else if (end == null || log == null || !LocalRecords.isAnswer(position)) {
-                // What cannot be seen now was shown to nobody: if there is anything to cut, the partition asks for
-                // itself.
+                // Records that cannot be counted now were not shown to the operator, so the partition requests its own
+                // confirmation if it must truncate.
                 ends.put(partition, 0L);
                 unknown++;
             } else {
@@ -265,7 +266,7 @@ final class LocalSurvey {
         return new LocalRecords(ends, tails, takenOver, unknown, cuts(known, tails, takenOver));
     }
 
-    /** A topic that was taken over here is truncated to where mirroring stopped, which is below its mark. */
+    /** A topic that was taken over on the destination is truncated to where mirroring stopped, which is below its mark. */
     private static Map<TopicPartition, Long> cuts(Known known, List<LocalRecords.Tail> tails, Set<String> takenOver) {
         Map<TopicPartition, Long> cuts = new HashMap<>();
         tails.forEach(tail -> cuts.put(tail.partition(), tail.from()));

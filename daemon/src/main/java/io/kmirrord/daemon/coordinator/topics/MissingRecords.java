@@ -37,7 +37,7 @@ final class MissingRecords {
         this.calls = calls;
     }
 
-    /** Takes the topics of both clusters, as a discovery has read them. */
+    /** Compares the topics of both clusters, as a discovery has read them. */
     void compare(MirrorFacts facts, SourceTopics source, DestinationAccess.Described destination) {
         absent = new HashMap<>(source.topics());
         absent.values().removeIf(topic -> {

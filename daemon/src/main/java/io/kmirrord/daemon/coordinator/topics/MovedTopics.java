@@ -22,8 +22,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the topics that a start without {@code --topics} leaves alone, because their applications have moved to the destination.
- * A quiet one has no records that would need a confirmation, but it would become read-only and lose its group offsets. Stateless.
+ * Finds the topics that a start without {@code --topics} skips, because their applications have moved to the destination. A quiet one has
+ * no records that would need a confirmation, but it would become read-only and lose its group offsets. Stateless.
  */
 public final class MovedTopics {
     private MovedTopics() {}

@@ -29,9 +29,9 @@ import org.slf4j.LoggerFactory;
  */
 record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expiresMs) {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerIdJob.class);
-    /** For the answer of the controller, an election included. */
+    /** Timeout for the controller's response, including an election. */
     private static final Duration ANSWER = Duration.ofSeconds(15);
-    /** For some thousand answers of each broker, on a busy cluster. */
+    /** Timeout for a few thousand responses from each broker, on a busy cluster. */
     private static final Duration DRAIN = Duration.ofSeconds(30);
     /** An overloaded broker needs longer. Each drain continues where the last one ended. */
     private static final int MOST_DRAINS = 5;
@@ -39,7 +39,7 @@ record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expi
     private static final Duration MARGIN = Duration.ofSeconds(1);
 
     /**
-     * @param sourceClusterId null only where the source has none
+     * @param sourceClusterId null only if the source has none
      * @throws RefusedException if ids may still be the source's
      */
     void run(@Nullable String sourceClusterId) {
@@ -87,7 +87,7 @@ record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expi
         return ProducerIdRange.of(calls.parts().topic().clusterId(), sourceClusterId == null ? "" : sourceClusterId);
     }
 
-    /** Returns from which id on the cluster gives out ids. */
+    /** Returns the id from which the cluster now assigns producer ids. */
     private long reserve(long next) {
         Duration within = atMost(ANSWER);
         try {

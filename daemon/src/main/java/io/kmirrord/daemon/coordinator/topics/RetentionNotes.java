@@ -11,7 +11,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Tells operators before a start where new topics retain less than the source, or more than the destination's default. For one thread. */
+/**
+ * Warns operators before a start if new topics retain less than the source, or more than the destination's default. Confined to one thread.
+ */
 final class RetentionNotes {
     private static final int MOST = 10;
 

@@ -24,11 +24,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configs of topics at the source that are to be created here.
+ * Configs of the source topics that are to be created on the destination.
  *
- * @param configs those that a topic here can have, by topic
- * @param failed why those of others could not be read
- * @param retention how the retention of the new topics relates to the source's, for operators; empty if nothing needs saying
+ * @param configs the configs that a destination topic can have, by topic
+ * @param failed why the configs of other topics could not be read
+ * @param retention how the retention of the new topics relates to the source's, for operators; empty if there is nothing to report
  * @param replicas replication factors of the topics that do not get the setting {@code replication.factor}
  */
 record SourceConfigs(
@@ -37,7 +37,7 @@ record SourceConfigs(
         String retention,
         Map<String, Short> replicas) {
 
-    /** Reads; blocks. */
+    /** Reads the configs; blocks. */
     static SourceConfigs read(MirrorCalls calls, ConfigSettings settings, List<SourceTopic> topics) {
         Map<String, Map<String, String>> configs = new HashMap<>();
         Map<String, String> failed = new HashMap<>();
@@ -71,7 +71,7 @@ record SourceConfigs(
         return new SourceConfigs(configs, failed, notes.text(), Map.of());
     }
 
-    /** Adds the replication factors; blocks. A topic rather waits than is created with too few replicas. */
+    /** Adds the replication factors; blocks. A topic is delayed rather than created with too few replicas. */
     SourceConfigs withReplicas(MirrorCalls calls, RecordValue.Mirror definition) {
         if (configs.isEmpty() || !Editions.followsReplicationFactor(definition)) {
             return this;
@@ -90,9 +90,9 @@ record SourceConfigs(
     }
 
     /**
-     * Any topic shows which keys this cluster knows; a topic with another would not be created at all.
+     * Reads any destination topic to learn which config keys the destination supports. An unsupported key would fail the creation.
      *
-     * @return null if it is unknown: then the creation reports what is wrong
+     * @return null if they are unknown; the creation then reports the problem
      */
     private static @Nullable TopicConfigs here(MirrorCalls calls) {
         String known = calls.parts().stateTopic();
@@ -106,7 +106,7 @@ record SourceConfigs(
     }
 
     private static Map<String, ConfigAnswer> there(MirrorCalls calls, Set<String> names) {
-        // Where it was closed meanwhile, the new connection is there by now.
+        // If the connection was closed in the meantime, its replacement exists by now.
         return Calls.again(SourceClosedException.class, () -> {
             SourceAdmin source = calls.source().admin();
             return await(() -> source.configs().read(names));

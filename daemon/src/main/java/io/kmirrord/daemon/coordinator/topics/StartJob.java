@@ -49,8 +49,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves requests to start topics, the oldest first: checks, then one write of everything, then the outcome. Confined to one thread;
- * blocks.
+ * Serves requests to start topics, the oldest first. It runs the checks, writes all records at once, and then writes the outcome. Confined
+ * to one thread; blocks.
  */
 public final class StartJob {
     private static final Logger LOG = LoggerFactory.getLogger(StartJob.class);
@@ -73,7 +73,7 @@ public final class StartJob {
         this.discovery = discovery;
     }
 
-    /** A request that is served. */
+    /** The request that is being served. */
     private record Start(
             RecordKey.Request key,
             DaemonRequest.StartRequest request,
@@ -81,18 +81,21 @@ public final class StartJob {
             MirrorSettings settings,
             StartScope scope) {
 
-        /** Nothing is to be changed. */
+        /** Returns whether the request is a dry run. */
         boolean isPreview() {
             return facts.starts().get(key) instanceof DaemonRequest.StartPreview;
         }
 
-        /** A predecessor wrote the desired states and did not live to say so: the request is granted, whatever fails by now. */
+        /**
+         * Returns whether a predecessor wrote the desired states and died before writing the outcome. The request is then granted, even if
+         * checks fail now.
+         */
         boolean begun() {
             return facts.own().values().stream().anyMatch(own -> own.desired().generation() == request.generation());
         }
     }
 
-    /** The request has to wait for something, and time for that is left. */
+    /** Signals that the request must wait, and has enough time left to do so. */
     private static final class NotYetException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
@@ -185,7 +188,7 @@ public final class StartJob {
         LocalSurvey survey = new LocalSurvey(calls, plan.start(), there.topics());
         LocalRecords local = survey.run(!expiresWithin(TO_BEGIN, request)).orElseThrow(NotYetException::new);
         Map<String, Map<Integer, Long>> chosen = ChosenStarts.read(calls, plan.start(), request.fromMs());
-        // Before anything is fenced: whoever did not mean to start goes on writing.
+        // Checked before any topic is fenced, so that clients can keep writing if the start was a mistake.
         StartConsent consent = StartConsent.read(
                 calls, local, start.begun() ? new TruncationForecast(Map.of()) : survey.forecast(local));
         Refusal loss = plan.start().isEmpty()
@@ -203,7 +206,7 @@ public final class StartJob {
             throw new RefusedException(loss, consent.effects().details());
         }
         if (nodes != null) {
-            // The last check, as it is the only one that leaves something behind.
+            // This check runs last, because it is the only one with a lasting side effect.
             new ProducerIdJob(calls, nodes, request.expiresMs()).run(source.clusterId());
         }
         return write(start, source, plan, consent, chosen, replaced);
@@ -240,7 +243,7 @@ public final class StartJob {
         return calls.nowMs() + wait.toMillis() >= request.expiresMs();
     }
 
-    /** Returns the nodes of the destination, once all that must be guarded are. */
+    /** Returns the destination's nodes, once all required nodes are guarded. */
     private DestinationAccess.Nodes checkNodes(DaemonRequest.StartRequest request) {
         DestinationAccess.Nodes nodes;
         try {
@@ -283,7 +286,7 @@ public final class StartJob {
         }
     }
 
-    /** Returns which topics that exist here already cannot be started, as by configs that a mirror topic cannot have. */
+    /** Returns the existing destination topics that cannot be started, for example because of configs that a mirror topic cannot have. */
     private Map<String, Refusal> unfit(DestinationAccess.Described there, DaemonRequest.StartRequest request) {
         Map<String, ConfigAnswer> configs = await(
                 "cannot read the destination's configs",
@@ -303,7 +306,7 @@ public final class StartJob {
         return unfit;
     }
 
-    /** A missing confirmation is part of the result, because a dry run is how operators learn what to confirm. */
+    /** A missing confirmation is part of the result, because a dry run is how operators learn which confirmations are needed. */
     private RecordValue.Outcome preview(
             Start start, StartPlan plan, @Nullable Refusal loss, StartConsent consent, Set<String> replaced) {
         LocalRecords local = consent.local();
@@ -437,7 +440,7 @@ public final class StartJob {
                         RefusalCode.WITHDRAWN, "the request expired or was cancelled by a stop; nothing was started"));
     }
 
-    /** A copy that goes on began where it was let begin. */
+    /** A topic whose replication continues keeps the start offsets that the operator chose. */
     private static Map<Integer, Long> keptStarts(@Nullable DesiredTopic before, SourceTopic topic) {
         return before == null || !topic.id().equals(before.topicId())
                 ? Map.of()

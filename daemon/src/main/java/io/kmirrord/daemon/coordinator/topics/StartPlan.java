@@ -24,12 +24,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plan for a request to start topics. A value; {@link #of} is pure.
+ * Plan for a request to start topics. Immutable; {@link #of} is pure.
  *
  * @param start topics that get a desired state
- * @param begun topics that have the desired state of this request already, from a predecessor that did not live to say so
- * @param skipped topics that are mirrored already
- * @param refused topics that cannot be, and why
+ * @param begun topics that already have this request's desired state, from a predecessor that died before writing the outcome
+ * @param skipped topics that are already mirrored
+ * @param refused topics that cannot be mirrored, with the reason
  * @param create those of {@code start} and {@code begun} that the destination lacks
  * @param moved topics that stay stopped, see {@link MovedTopics}
  * @param tooling topics that a pattern matches and that are mirrored only by name
@@ -52,13 +52,13 @@ record StartPlan(
         tooling = List.copyOf(tooling);
     }
 
-    /** Plan or refusal; exactly one is not null. */
+    /** A plan or a rejection; exactly one is not null. */
     record Decision(@Nullable StartPlan plan, @Nullable Refusal refusal) {}
 
     /**
-     * @param scope what the request means, with what it names outright
-     * @param destination topics there, those that {@code scope} means at least
-     * @param unfit of them those that cannot be started, and why
+     * @param scope the topics that the request matches or names explicitly
+     * @param destination the destination's topics, at least those that {@code scope} matches
+     * @param unfit the destination topics that cannot be started, with the reason
      */
     static Decision of(
             MirrorFacts facts,
@@ -148,7 +148,7 @@ record StartPlan(
                         + ", but the request is for generation " + request.generation() + "; retry the start");
     }
 
-    /** Returns the refusal of the whole request, or null. Topics that an operator names start together or not at all. */
+    /** Returns the rejection of the whole request, or null. Topics that an operator names start together or not at all. */
     private static @Nullable Refusal outright(StartScope scope, Map<String, Refusal> refused) {
         List<Refusal> named = refused.entrySet().stream()
                 .filter(entry -> scope.namesOutright(entry.getKey()))

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Outcome of a start, collected as it comes in. Confined to one thread. */
+/** Accumulates the outcome of a start. Confined to one thread. */
 final class StartReport {
     private final long generation;
     private final Set<String> started = new TreeSet<>();

@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The topics that a request to start means: by its own patterns, or by those of the mirror if it has none; excludes of both
- * are stronger. Immutable.
+ * The topics that a start request selects, by its own patterns or, if it has none, by the mirror's. The excludes of both take precedence.
+ * Immutable.
  */
 public final class StartScope {
     private final RecordValue.Mirror definition;
@@ -45,7 +45,7 @@ public final class StartScope {
     /**
      * Reads the patterns of a request.
      *
-     * @throws IllegalArgumentException naming a pattern that is wrong
+     * @throws IllegalArgumentException naming an invalid pattern
      */
     static StartScope of(RecordValue.Mirror definition, DaemonRequest.StartRequest request) {
         boolean own = !request.includes().isEmpty();
@@ -57,34 +57,31 @@ public final class StartScope {
     }
 
     /**
-     * All topics that a mirror means by its definition, started or not.
+     * Returns the scope of all topics that a mirror's definition matches, started or not.
      *
-     * @throws IllegalArgumentException naming a pattern that is wrong
+     * @throws IllegalArgumentException naming an invalid pattern
      */
     public static StartScope of(RecordValue.Mirror definition) {
         return new StartScope(definition, definition.includes(), definition.excludes(), false);
     }
 
     /**
-     * The topics that start by themselves when they appear at the source.
+     * Returns the scope of the topics that start automatically when they appear on the source.
      *
-     * @throws IllegalArgumentException naming a pattern that is wrong
+     * @throws IllegalArgumentException naming an invalid pattern
      */
     static StartScope followed(RecordValue.Mirror definition) {
         return new StartScope(definition, definition.started(), definition.excludes(), false);
     }
 
-    /**
-     * Returns the patterns that are followed once a request is granted. Where every topic was stopped the mirror begins anew:
-     * what was followed before that is not any more.
-     */
+    /** Returns the patterns that are followed once a request is granted. If every topic was stopped, the earlier patterns are dropped. */
     static List<String> started(MirrorFacts facts, DaemonRequest.StartRequest request) {
         RecordValue.Mirror definition = facts.definition();
         List<String> requested = request.includes().isEmpty() ? definition.includes() : request.includes();
         return facts.isOver() ? requested : union(definition.started(), requested);
     }
 
-    /** Returns both lists, the first one's order first, without repetitions. */
+    /** Returns the union of both lists, in order and without duplicates. */
     static List<String> union(List<String> one, List<String> two) {
         Set<String> all = new LinkedHashSet<>(one);
         all.addAll(two);
@@ -115,7 +112,7 @@ public final class StartScope {
         return !Names.isInternal(topic) && includes.matches(topic) && !excludes.matches(topic);
     }
 
-    /** Returns the topics that are meant, by name. */
+    /** Returns the matching topics, sorted by name. */
     public List<SourceTopic> topics(SourceTopics source) {
         List<SourceTopic> meant = new ArrayList<>();
         source.topics().values().forEach(topic -> {
@@ -127,7 +124,7 @@ public final class StartScope {
         return meant;
     }
 
-    /** Returns why topics that are named, or there, cannot be used. */
+    /** Returns why topics that are named explicitly, or that exist on the source and match, cannot be used. */
     Map<String, Refusal> missing(SourceTopics source) {
         Map<String, Refusal> missing = new TreeMap<>();
         source.unavailable().forEach((topic, why) -> {

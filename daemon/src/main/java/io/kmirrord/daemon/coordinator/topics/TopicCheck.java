@@ -17,16 +17,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Checks whether one topic of the source can be mirrored here. Pure. */
+/** Checks whether a source topic can be mirrored to the destination. Pure. */
 final class TopicCheck {
     private TopicCheck() {}
 
     /**
-     * Returns why a topic of the source cannot be mirrored here.
+     * Returns why a source topic cannot be mirrored to the destination.
      *
-     * @param elsewhere why another mirror's hand is on it, null if none is
-     * @param there the topic of that name at the destination, null if there is none
-     * @return null if nothing speaks against it
+     * @param elsewhere why another mirror owns the topic; null if none does
+     * @param there the destination's topic of that name; null if there is none
+     * @return null if the topic can be mirrored
      */
     static @Nullable Refusal of(
             SourceTopic topic, @Nullable String elsewhere, DestinationAccess.@Nullable Topic there) {
@@ -91,7 +91,9 @@ final class TopicCheck {
                 + " Otherwise exclude it";
     }
 
-    /** Only a topic that is not here yet can begin later than at the source: what is here may be followed by a hole. */
+    /**
+     * Only a topic that does not exist on the destination can start at a later offset, because existing records could be followed by a gap.
+     */
     static Refusal withoutHistory(String topic) {
         return Refusal.topic(
                         RefusalCode.EXISTS_AT_DESTINATION,
@@ -102,7 +104,7 @@ final class TopicCheck {
                                 + " to continue replication, or first delete it on the destination if its records are not needed");
     }
 
-    /** Returns why topics cannot be checked here, by name: whether they exist is not known. */
+    /** Returns why topics cannot be checked on the destination, by name. It is unknown whether they exist. */
     static Map<String, Refusal> unreadable(DestinationAccess.Described here) {
         Map<String, Refusal> refused = new TreeMap<>();
         here.unreadable()
@@ -117,10 +119,10 @@ final class TopicCheck {
     }
 
     /**
-     * Checks the configs of a topic that exists here already.
+     * Checks the configs of a topic that already exists on the destination.
      *
-     * @param oldNodes those that do not support tiered storage
-     * @return null if nothing speaks against it, or if there is no such topic any more
+     * @param oldNodes the nodes that do not support tiered storage
+     * @return null if the configs are acceptable, or the topic no longer exists
      */
     static @Nullable Refusal of(String topic, ConfigAnswer here, List<Integer> oldNodes) {
         if (!oldNodes.isEmpty() && here.configs() != null && here.configs().isTrue(ConfigSettings.REMOTE_STORAGE)) {

@@ -27,17 +27,17 @@ import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates topics at the destination as they are at the source. Stateless; blocks. */
+/** Creates destination topics that match their source topics. Stateless; blocks. */
 final class TopicCreation {
     private static final Logger LOG = LoggerFactory.getLogger(TopicCreation.class);
 
     private static final String INVALID_CONFIG = Errors.INVALID_CONFIG.name();
-    /** A dot at the end of a sentence is no part of a key either. */
+    /** A period at the end of a sentence is not part of a key either. */
     private static final Pattern NOT_IN_A_KEY = Pattern.compile("[^\\w.-]+|[.](?!\\w)");
 
     private TopicCreation() {}
 
-    /** Creates topics, all at the same time. Returns why some cannot be created, by name. */
+    /** Creates topics concurrently. Returns why some cannot be created, by name. */
     static Map<String, String> create(ControllerCalls controller, Collection<CreateTopic> requests) {
         Map<String, String> failed = new TreeMap<>();
         send(requests, request -> logged(request, controller.createTopic(request)))
@@ -68,7 +68,7 @@ final class TopicCreation {
     record Validation(Map<String, String> failed, Set<String> untested) {}
 
     /**
-     * Finds what {@link #create} would return, and creates nothing.
+     * Computes the result that {@link #create} would return, and creates nothing.
      *
      * @param replaced topics whose name is taken by an empty topic, which the start would delete
      */
@@ -138,8 +138,8 @@ final class TopicCreation {
     }
 
     /**
-     * Returns configs without those that the controller named as it refused them: a value of an older source may not be valid
-     * any more. The copy is worth more than that, and the sync of configs reports it.
+     * Returns the configs without those that the controller named in its rejection, because a value from an older source may no longer be
+     * valid. Replication matters more than the config, and the config sync reports the difference.
      */
     static Map<String, String> withoutRefused(Map<String, String> configs, Throwable problem) {
         String text = problem instanceof BridgeException ? String.valueOf(problem.getMessage()) : "";

@@ -53,7 +53,7 @@ public final class TopicIdentity {
         return stopped || topic == null ? null : TopicCheck.wider(topic, there);
     }
 
-    /** Returns the report of a topic whose name the source has given to another topic. */
+    /** Returns the report of a topic whose name the source has reused for another topic. */
     public static Refusal recreated(DesiredTopic own) {
         return Refusal.topic(
                         RefusalCode.SOURCE_TOPIC_RECREATED,

@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces destination topics that were never written to by the mirror topics of the same names
- * (hazards.md#auto-created-topics). Confined to one thread; blocks.
+ * Replaces destination topics that were never written to with the mirror topics of the same names (hazards.md#auto-created-topics).
+ * Confined to one thread; blocks.
  */
 record TopicReplacement(MirrorCalls calls) {
     private static final Logger LOG = LoggerFactory.getLogger(TopicReplacement.class);
@@ -226,8 +226,9 @@ record TopicReplacement(MirrorCalls calls) {
     }
 
     /**
-     * Deletes by id, so that no later topic of the same name is hit. Clients notice a deletion as early as its response arrives, and request
-     * the topic again. The controller frees the name before it commits the deletion, so the creation is repeated while the deletion is in flight.
+     * Deletes by id, so that no later topic of the same name is affected. Clients notice a deletion as early as its response arrives, and
+     * request the topic again. The controller frees the name before it commits the deletion, so the creation is repeated while the deletion
+     * is in flight.
      *
      * @return why the successor cannot be created, by its name
      * @throws NoAnswerException if the deletion fails

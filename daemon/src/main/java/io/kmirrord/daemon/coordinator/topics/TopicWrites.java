@@ -20,15 +20,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The records that starting topics writes. Pure. */
+/** Builds the records that a start writes. Pure. */
 final class TopicWrites {
     private TopicWrites() {}
 
     /**
-     * The desired state that begins a generation.
+     * Returns the desired state that starts a generation.
      *
-     * @param local what was written here and may be cut
-     * @param chosenStarts first offsets of a topic that is not copied whole, by partition
+     * @param local the records that were written on the destination and may be truncated
+     * @param chosenStarts start offsets of a topic that is not replicated in full, by partition
      */
     static StateRecord desired(
             String mirror,
@@ -44,7 +44,7 @@ final class TopicWrites {
                         topic.id(),
                         Desired.MIRRORING,
                         request.overwriteLocal(),
-                        // What was agreed to by its number needs no second question for being many.
+                        // A truncation whose record count was confirmed needs no second confirmation for its size.
                         request.confirmCut() || local.concerns(topic.name()),
                         local.bounds(topic.name(), request.confirmedLoss()),
                         chosenStarts,
@@ -101,7 +101,7 @@ final class TopicWrites {
                 before.edition());
     }
 
-    /** The request to create a topic as it is at the source. */
+    /** Returns the request to create a topic that matches the source topic. */
     static CreateTopic creation(
             String mirror, SourceTopic topic, long generation, MirrorSettings settings, SourceConfigs source) {
         return new CreateTopic(

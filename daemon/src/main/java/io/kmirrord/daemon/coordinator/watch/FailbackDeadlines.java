@@ -170,7 +170,7 @@ public final class FailbackDeadlines {
                 : history;
     }
 
-    /** No cleaner has reached the records after a stop exactly if these could still be truncated. */
+    /** No cleaner has reached the records after a stop if and only if these could still be truncated. */
     private Obstacle.Kind cleaners(Stop stop, long uncleanedMs) {
         UUID topicId = Objects.requireNonNull(stop.desired().topicId());
         // A partition without a position is still read-only.

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * A lower {@code replication.factor} is the operator's choice, and the number of brokers is a limit. Thread-safe; blocks.
  */
 public record FewerReplicas(MirrorCalls calls) implements PeriodicCheck.Work<FewerReplicas.Wanted> {
-    /** Of reports. */
+    /** The subject of the reports. */
     public static final String SUBJECT = "replicas";
 
     /**

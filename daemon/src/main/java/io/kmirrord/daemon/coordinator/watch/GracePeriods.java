@@ -13,7 +13,7 @@ final class GracePeriods {
 
     private final Map<Unowned.Key, Long> since = new HashMap<>();
 
-    /** Takes all that is so now, and returns what has been for longer than it may. */
+    /** Records the current problems, and returns those that have outlasted their grace period. */
     List<Unowned> take(List<Unowned> now, long nowNs) {
         Set<Unowned.Key> keys = now.stream().map(Unowned::key).collect(Collectors.toSet());
         since.keySet().retainAll(keys);

@@ -11,8 +11,8 @@ import java.util.function.IntPredicate;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Moves leaderships away from a node without a working daemon. Moves nothing that has no in-sync replica
- * beside a live daemon; tries each partition once a minute, and few at a time. Confined to one thread; time is an argument.
+ * Moves leaderships away from a node without a working daemon. A partition is moved only if it has an in-sync replica with a live daemon.
+ * Each partition is tried once a minute, and only a few at a time. Confined to one thread; time is an argument.
  */
 final class LeaderMoves {
     static final int AT_ONCE = 20;
@@ -20,10 +20,7 @@ final class LeaderMoves {
 
     private final Map<TopicPartition, Long> tried = new HashMap<>();
 
-    /**
-     * Returns the node that should lead a partition: the first in-sync replica in the order of preference beside which a
-     * daemon is alive. Pure.
-     */
+    /** Returns the node that should lead a partition: the first in-sync replica in preference order that has a live daemon. Pure. */
     static OptionalInt successor(DestinationAccess.Partition partition, IntPredicate live) {
         return partition.replicas().stream()
                 .mapToInt(Integer::intValue)
@@ -39,7 +36,7 @@ final class LeaderMoves {
         return order;
     }
 
-    /** A partition that may be moved, and where it is now. */
+    /** A partition that may be moved, and its current placement. */
     record Candidate(TopicPartition name, DestinationAccess.Partition partition) {}
 
     /** Returns the new orders of replicas, and remembers that they were tried. */

@@ -18,14 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the chain of mirrors through which the source got its topics, for clusters that mirror from here. Where it
- * finds this cluster among them, a ring has closed that no start could see, because two of its starts were at the same
- * time: what is written then makes the partitions FAIL at every daemon. Confined to one thread; blocks.
+ * Records the chain of mirrors through which the source received its topics, for clusters that mirror from this one. If the chain includes
+ * this cluster, two concurrent starts have formed a cycle that neither could detect. The record then makes the partitions FAIL on every
+ * daemon. Confined to one thread; blocks.
  */
 public record LineageWatch(MirrorCalls calls) {
     private static final Logger LOG = LoggerFactory.getLogger(LineageWatch.class);
 
-    /** The desired state, and what was written. */
+    /** The desired state, and the recorded lineage. */
     private record Facts(Map<String, UUID> topics, Map<String, RecordValue.Lineage> written) {
         static Facts read(StateView view, String mirror) {
             Map<String, UUID> topics = new HashMap<>();
@@ -39,8 +39,8 @@ public record LineageWatch(MirrorCalls calls) {
     }
 
     /**
-     * Checks once; returns the time until the next check. What was written stays if the source does not answer: it may
-     * still mirror.
+     * Checks once; returns the time until the next check. The recorded lineage is kept if the source does not respond, because it may still
+     * be mirroring.
      */
     public Duration run() {
         Facts facts = calls.state().readOwn(view -> Facts.read(view, calls.mirror()));

@@ -22,11 +22,11 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Records the standby's own topics that match the mirror's patterns, so that a reverse mirror can exclude them. Kafka does not
- * store when a topic was created, so after a failover they could not be told from the applications' new topics. Thread-safe; blocks.
+ * Records the standby's own topics that match the mirror's patterns, so that a reverse mirror can exclude them. Kafka does not store when a
+ * topic was created, so after a failover they could not be distinguished from the applications' new topics. Thread-safe; blocks.
  */
 public record LocalTopics(MirrorCalls calls) implements PeriodicCheck.Work<Optional<RecordValue.Mirror>> {
-    /** Of reports. */
+    /** The subject of the reports. */
     public static final String SUBJECT = "local";
 
     @Override

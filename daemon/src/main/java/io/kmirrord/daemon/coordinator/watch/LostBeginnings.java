@@ -26,12 +26,12 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Compares where logs begin at the source and here, and finds copies that lost their beginning: records that the source has
- * and that retention here would have kept. A broker that drops segments after a crash says nothing of it. Also reports the {@link
- * SourceOnlyRecords}. Thread-safe; blocks.
+ * Compares the log start offsets of both clusters, and finds mirror partitions that have lost their oldest records: records that the source
+ * has and that the destination's retention would have kept. A broker that drops segments after a crash does not report it. Also reports the
+ * {@link SourceOnlyRecords}. Thread-safe; blocks.
  */
 public record LostBeginnings(MirrorCalls calls) implements PeriodicCheck.Work<Map<TopicPartition, Long>> {
-    /** Of reports. */
+    /** The subject of the reports. */
     public static final String SUBJECT = "logs";
 
     /** Partitions that are mirrored, with the offset up to which a later start is intended: by an operator, or by a reversal. */
@@ -84,7 +84,7 @@ public record LostBeginnings(MirrorCalls calls) implements PeriodicCheck.Work<Ma
         return new Rounds("mirror " + calls.mirror() + ": log start offsets", round, reports::failed);
     }
 
-    /** Partitions that begin later here than at the source. */
+    /** Returns the partitions that start later on the destination than on the source. */
     static Map<TopicPartition, SourceOnlyRecords.Later> later(
             LogStarts here, LogStarts there, Map<TopicPartition, Long> intended) {
         Map<TopicPartition, SourceOnlyRecords.Later> later = new HashMap<>();

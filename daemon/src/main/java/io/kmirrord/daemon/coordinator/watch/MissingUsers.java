@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * does not list its users. Confined to one thread; blocks.
  */
 public final class MissingUsers implements PeriodicCheck.Work<Optional<ExcludedUsers>> {
-    /** Of reports. */
+    /** The subject of the reports. */
     public static final String SUBJECT = "users";
 
     private static final Logger LOG = LoggerFactory.getLogger(MissingUsers.class);
@@ -64,7 +64,7 @@ public final class MissingUsers implements PeriodicCheck.Work<Optional<ExcludedU
         try {
             Map<String, List<String>> there = new TreeMap<>(await(source::users));
             there.keySet().removeIf(excluded.get()::contains);
-            // The mirror is no client that moves.
+            // The mirror's own user is not a client that moves.
             source.ownUser().ifPresent(there::remove);
             return there.isEmpty()
                     ? List.of()

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares something of a mirror with its source, and reports by name what is wrong. Confined to one thread; blocks.
+ * Compares one aspect of a mirror with its source, and reports the problems by name. Confined to one thread; blocks.
  *
- * @param <F> what a round needs of the state topic
+ * @param <F> a round's input from the state topic
  */
 public final class PeriodicCheck<F> {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicCheck.class);
@@ -37,13 +37,13 @@ public final class PeriodicCheck<F> {
     /**
      * The comparison itself.
      *
-     * @param <F> what a round needs of the state topic
+     * @param <F> a round's input from the state topic
      */
     interface Work<F> {
         /** Reads the state topic, on its thread. */
         F read(StateView view);
 
-        /** Finds what is wrong now, by name; blocks. A failure leaves the last report as it is. */
+        /** Finds the current problems, by name; blocks. A failure leaves the last report unchanged. */
         List<Skipped> find(F facts);
     }
 
@@ -61,7 +61,7 @@ public final class PeriodicCheck<F> {
         return subject;
     }
 
-    /** Compares; returns the time until the next comparison. What cannot be compared now is compared then. */
+    /** Runs the comparison, and returns the time until the next one, which also retries anything that could not be compared. */
     public Duration run() {
         share.run(this::compare);
         return share.pause(calls.parts().timing().discovery());

@@ -49,7 +49,7 @@ public final class ReplicaOrders {
         this.heartbeats = heartbeats;
     }
 
-    /** Records the present orders, as {@code topics} has them, then requests the new orders and their leaders. */
+    /** Records the current orders, as {@code topics} has them, then requests the new orders and their leaders. */
     void move(Map<TopicPartition, List<Integer>> orders, Map<String, DestinationAccess.Topic> topics) {
         parts.queue().then(parts.topic().read(StateView::replicaOrders), (recorded, failure) -> {
             if (recorded == null) {
@@ -98,7 +98,7 @@ public final class ReplicaOrders {
         return orders;
     }
 
-    /** Returns whether the write succeeded. The daemon's main writer would hold up stops while the partition is offline. */
+    /** Returns whether the write succeeded. The daemon's main writer would delay stops while the partition is offline. */
     private CompletableFuture<Boolean> write(Map<RecordKey.ReplicaOrder, ReplicaOrder> orders) {
         writes++;
         CompletableFuture<Void> written = parts.probes()

@@ -37,22 +37,22 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Finds topics that were stopped here, as by a failover, and that clients still write at the source. Nothing copies these
- * records. Thread-safe; blocks.
+ * Finds topics that were stopped on the destination, for example by a failover, and that clients still write to on the source. These
+ * records are not replicated. Thread-safe; blocks.
  */
 public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<SourceWrites.Facts> {
-    /** Of reports. */
+    /** The subject of the reports. */
     public static final String SUBJECT = "writes";
-    /** Records this much younger than the stop count: clocks differ. */
+    /** Only records this much newer than the stop count, to allow for clock skew. */
     private static final Duration MARGIN = Duration.ofMinutes(1);
-    /** The source is not checked for ever. */
+    /** How long after a stop the source is checked. */
     private static final Duration WATCHED = LongTimers.of(Duration.ofDays(30));
 
     /**
      * Stopped topics.
      *
-     * @param clusterId of the source, empty if it never answered
-     * @param ends first offsets that were not copied, by partition, by the time from which on records count
+     * @param clusterId of the source, empty if it never responded
+     * @param ends first unreplicated offset of each partition, grouped by the timestamp from which records count
      * @param topics ids by name
      * @param stops states of the partitions
      * @param desired of the same topics
@@ -82,7 +82,7 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
             if (desired == null || id == null || end < 0 || now - desired.atMs() > WATCHED.toMillis()) {
                 return;
             }
-            // Topics that one command stopped have one time, so that one question is enough for them.
+            // Topics that one command stopped share a timestamp, so one request covers them.
             ends.computeIfAbsent(desired.atMs() + MARGIN.toMillis(), time -> new HashMap<>())
                     .put(partition, end);
             topics.put(partition.topic(), id);
@@ -115,7 +115,7 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
         }
         SourceAdmin source = calls.source().anyAdmin();
         if (!calls.source().clusterId(source).equals(facts.clusterId())) {
-            // As where clients and the mirror use one name, which leads to this cluster by now.
+            // This happens if clients and the mirror use the same bootstrap name, which now points to this cluster.
             return List.of();
         }
         SourceTopics listed = SourceTopics.of(calls.source().allTopics());
@@ -148,7 +148,8 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
         if (written.isEmpty()) {
             return List.of();
         }
-        // Topics that the source has by a mirror are left out, as after a failback: their records come from elsewhere.
+        // Topics that are mirror topics on the source, as after a failback, are omitted, because their records come
+        // from another cluster.
         Map<String, UUID> requested = new HashMap<>(facts.topics());
         requested.keySet().retainAll(written.keySet());
         Set<String> mirrored = calls.source().upstream(requested).keySet();
@@ -170,7 +171,7 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
                 .isFailedBack(position);
     }
 
-    /** Partitions with younger records than the stop, by topic. */
+    /** Returns the partitions with records newer than the stop, by topic. */
     private static Map<String, Set<Integer>> written(SourceAdmin source, Facts facts) {
         Map<Long, CompletableFuture<LogStarts>> requested = new HashMap<>();
         facts.ends()
@@ -182,7 +183,7 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
 
     private static void add(Map<String, Set<Integer>> written, LogStarts young, Map<TopicPartition, Long> ends) {
         young.starts().forEach((partition, first) -> {
-            // A record that was copied has a wrong timestamp.
+            // A replicated record has a wrong timestamp.
             if (first >= ends.getOrDefault(partition, Long.MAX_VALUE)) {
                 written.computeIfAbsent(partition.topic(), topic -> new TreeSet<>())
                         .add(partition.partition());

@@ -9,18 +9,18 @@ import java.util.Map;
 /**
  * A partition that ought to be mirrored, or paused, and that no daemon acts for. Immutable.
  *
- * @param partition -1: the topic is not there at all
- * @param text what is wrong, for operators
+ * @param partition -1: the topic does not exist
+ * @param text a description of the problem, for operators
  */
 public record Unowned(String mirror, String topic, int partition, Reason reason, String text) {
 
     public enum Reason {
         NOT_CREATED(20_000),
         NO_LEADER(10_000),
-        /** The daemon beside the leader is dead. */
+        /** The leader's daemon is dead. */
         DAEMON_SILENT(0),
         BRIDGE_NOT_LINKED(5_000),
-        /** The daemon beside the leader is alive and has not taken the partition up. */
+        /** The leader's daemon is alive but has not started serving the partition. */
         NOT_TAKEN_UP(20_000);
 
         private final long graceMs;
@@ -29,7 +29,7 @@ public record Unowned(String mirror, String topic, int partition, Reason reason,
             this.graceMs = graceMs;
         }
 
-        /** Returns how long it must last before it is reported, since it also happens in passing. */
+        /** Returns how long the condition must last before it is reported, because it also occurs transiently. */
         public long graceMs() {
             return graceMs;
         }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Input of the watchdog from the view. Immutable.
  *
- * @param settled topics that were settled before and whose desired state is the same; nothing else is read of them
+ * @param settled topics that were settled before and whose desired state is the same; nothing else is read for them
  * @param generations of the newest state, by partition, of the topics
  * @param stopped partitions whose newest state is STOPPED
  */
@@ -33,7 +33,7 @@ record WatchFacts(
     /**
      * A topic with a desired state, STOPPED included.
      *
-     * @param stop its desired state is STOPPED: until it is, each partition needs an actor (hazards.md#dead-daemon)
+     * @param stop its desired state is STOPPED: until it has stopped, each partition needs an actor (hazards.md#dead-daemon)
      */
     record WatchedTopic(
             String mirror, String topic, @Nullable UUID topicId, long generation, boolean stop) {}
@@ -48,7 +48,7 @@ record WatchFacts(
     /**
      * Reads a view, on its thread.
      *
-     * @param settled topics of which nothing is awaited any more: there may be many, for ever
+     * @param settled topics that need no further action; they can accumulate indefinitely
      */
     static WatchFacts read(StateView view, Collection<String> mirrors, Set<WatchedTopic> settled) {
         List<WatchedTopic> watched = new ArrayList<>();
@@ -99,7 +99,10 @@ record WatchFacts(
                 && generations.getOrDefault(partition, -1L) >= topic.generation();
     }
 
-    /** Returns whether a topic whose desired state is STOPPED needs nothing more: all of it is stopped, or it is gone. */
+    /**
+     * Returns whether a topic whose desired state is STOPPED needs no further action, because all its partitions are stopped or it was
+     * deleted.
+     */
     boolean isSettled(WatchedTopic topic, DestinationAccess.@Nullable Topic there) {
         if (!topic.stop()) {
             return false;

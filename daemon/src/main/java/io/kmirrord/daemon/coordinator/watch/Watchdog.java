@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches that every partition of the mirrors of this daemon has an actor until it is stopped as desired, and moves leaderships away from
- * nodes without a working daemon. Partitions of the state topic are moved by the daemon that they move to, since a dead one has nobody
- * who is responsible for it. Confined to the queue.
+ * Checks that every partition of this daemon's mirrors has an actor until it is stopped as desired, and moves leaderships away from nodes
+ * without a working daemon. A partition of the state topic is moved by the daemon that it moves to, because no other daemon is responsible
+ * for a dead one. Confined to the queue.
  */
 public final class Watchdog {
     private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
@@ -34,7 +34,7 @@ public final class Watchdog {
     private final ReplicaOrders replicaOrders;
     private final GracePeriods gracePeriods = new GracePeriods();
     private final LeaderMoves moves = new LeaderMoves();
-    /** Stopped topics that are not described again, since nothing becomes of them any more. */
+    /** Stopped topics that are not described again, because their state is final. */
     private Set<WatchFacts.WatchedTopic> settled = Set.of();
 
     private List<Unowned> unowned = List.of();
@@ -53,12 +53,12 @@ public final class Watchdog {
         return unowned;
     }
 
-    /** Returns the last known partition count of each mirror at the destination, without stopped topics. */
+    /** Returns the last known partition count of each mirror on the destination, without stopped topics. */
     public Map<String, Integer> expected() {
         return expected;
     }
 
-    /** Returns the time until the next check: longer where there are thousands of partitions. */
+    /** Returns the time until the next check: longer if there are thousands of partitions. */
     public Duration pause() {
         return share.pause(parts.timing().watch());
     }

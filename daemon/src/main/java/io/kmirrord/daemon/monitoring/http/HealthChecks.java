@@ -20,10 +20,10 @@ public final class HealthChecks {
     private HealthChecks() {}
 
     /**
-     * Returns whether the daemon's queues move. That source, broker or bridge are away is no reason here: a restart of the
-     * daemon would not bring them back. Blocks for the deadline at most.
+     * Checks whether the daemon's queues make progress. An unreachable source, broker or bridge does not count, because a restart of the
+     * daemon would not fix it. Blocks until the deadline at most.
      *
-     * @return reasons to restart the process, one for each queue that stands still; empty if there are none
+     * @return reasons to restart the process, one for each stalled queue; empty if there are none
      */
     public static List<String> liveness(List<QueueProbe> queues, Duration deadline) {
         List<CompletableFuture<Void>> requested =
@@ -59,7 +59,7 @@ public final class HealthChecks {
         return problems;
     }
 
-    /** Sources that are away, which is no problem of the daemon. Pure. */
+    /** Returns notes about unreachable sources, which are not a problem of the daemon. Pure. */
     public static List<String> notes(SnapshotCache.Reading reading) {
         Map<String, Long> awayMs = new TreeMap<>();
         reading.snapshot().partitions().stream()

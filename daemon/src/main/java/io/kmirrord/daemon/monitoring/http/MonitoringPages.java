@@ -9,13 +9,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Contents of the pages. Each supplier is called on a thread of the server for each request, several at a time, and must
- * return within a few seconds.
+ * Contents of the pages. Each supplier is called on a thread of the server for each request, several at a time, and must return within a
+ * few seconds.
  *
  * @param metrics the exposition, see {@code DaemonMetrics.scrape}
  * @param liveness reasons to restart the process, empty if there are none
  * @param readiness reasons why the daemon cannot mirror now, empty if there are none
- * @param notes what an operator should know besides, empty if there is nothing
+ * @param notes additional information for operators, empty if there is none
  * @param activity does not block
  */
 public record MonitoringPages(

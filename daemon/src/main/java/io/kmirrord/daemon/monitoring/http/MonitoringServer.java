@@ -17,9 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the pages over plain HTTP, without authentication: on a loopback address unless the operator says otherwise.
- * Four requests at a time, sixteen more wait, others are hung up on; a request has no body, and five seconds to arrive.
- * Thread-safe.
+ * Serves the pages over plain HTTP without authentication, on a loopback address unless configured otherwise. It handles four requests at a
+ * time, queues sixteen more, and disconnects the rest. A request must have no body and must arrive within five seconds. Thread-safe.
  */
 public final class MonitoringServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MonitoringServer.class);
@@ -27,7 +26,7 @@ public final class MonitoringServer implements AutoCloseable {
     private static final int WAITING = 16;
     private static final long IDLE_THREAD_SECONDS = 30;
 
-    /** The server reads its bounds from here alone, once, when the first one is made. */
+    /** The JDK's server reads its limits only from these properties, once, when the first server is created. */
     private static final Map<String, String> BOUNDS = Map.of(
             "sun.net.httpserver.maxReqTime", "5",
             "sun.net.httpserver.maxRspTime", "30",
@@ -44,9 +43,9 @@ public final class MonitoringServer implements AutoCloseable {
     }
 
     /**
-     * Listens.
+     * Starts listening.
      *
-     * @throws IOException when that address cannot be listened on; the message names it and says what to do
+     * @throws IOException if the address cannot be bound; the message names the address and the remedy
      */
     public MonitoringServer(Endpoint listen, MonitoringPages pages) throws IOException {
         setBounds();
@@ -105,10 +104,10 @@ public final class MonitoringServer implements AutoCloseable {
         }
         String length = exchange.getRequestHeaders().getFirst("Content-Length");
         if (exchange.getRequestHeaders().containsKey("Transfer-Encoding") || (length != null && !length.equals("0"))) {
-            // Its body is never opened, and therefore not read either: closing the exchange hangs up.
+            // The body is never opened, and therefore never read: closing the exchange disconnects the client.
             return Page.error(413, "the request has a body; accepted: none");
         }
-        // Opened, though empty: else closing the exchange would hang up on clients that go on.
+        // The empty body is opened, or closing the exchange would disconnect keep-alive clients.
         exchange.getRequestBody();
         try {
             return pages.page(exchange.getRequestURI().getPath());
@@ -118,7 +117,7 @@ public final class MonitoringServer implements AutoCloseable {
         }
     }
 
-    /** Hangs up on everybody. Returns within 1 s. Idempotent. */
+    /** Disconnects all clients. Returns within 1 s. Idempotent. */
     @Override
     public void close() {
         server.stop(0);

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * An answer to a GET. Immutable.
+ * A response to a GET request. Immutable.
  *
- * @param status of HTTP
+ * @param status the HTTP status code
  * @param contentType value of the header
  */
 record Page(int status, String contentType, String body, Map<String, String> headers) {
@@ -29,7 +29,7 @@ record Page(int status, String contentType, String body, Map<String, String> hea
     /**
      * {@code {"notes": [...], "problems": [...], "status": "ok" | "failing"}}; 200 without problems, else 503.
      *
-     * @param notes that change nothing; left out if there are none
+     * @param notes do not affect the status; omitted if there are none
      */
     static Page verdict(List<String> problems, List<String> notes) {
         Map<String, Object> fields = new TreeMap<>();

@@ -5,16 +5,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks that an event queue still runs its events. A queue that does not is never given a second event. Thread-safe.
- */
+/** Checks that an event queue still runs its events. A stalled queue is never given a second event. Thread-safe. */
 public final class QueueProbe {
     private final String name;
     private final Predicate<Runnable> post;
     private @Nullable CompletableFuture<Void> pending;
 
     /**
-     * Asks nothing yet.
+     * Creates a probe without posting an event.
      *
      * @param name for messages, that of the queue's thread
      * @param post adds an event; false when the queue is closed. Must not block
@@ -28,7 +26,7 @@ public final class QueueProbe {
         return name;
     }
 
-    /** Completes when the queue has run what was in it; a closed queue counts as moving, as its daemon is stopping. */
+    /** Completes when the queue has run its pending events. A closed queue counts as live, because its daemon is stopping. */
     synchronized CompletableFuture<Void> moved() {
         CompletableFuture<Void> requested = pending;
         if (requested != null && !requested.isDone()) {

@@ -23,9 +23,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The metrics of a daemon: counts events as they come, and polls the engine's snapshot when it is scraped. Thread-safe.
- */
+/** The metrics of a daemon: counts events as they occur, and polls the engine's snapshot when it is scraped. Thread-safe. */
 public final class DaemonMetrics implements EngineMetrics, AutoCloseable {
     private static final Duration[] APPEND_BUCKETS = {
         Duration.ofNanos(500_000),
@@ -50,16 +48,16 @@ public final class DaemonMetrics implements EngineMetrics, AutoCloseable {
     private final Map<String, CopyMeters> copies = new ConcurrentHashMap<>();
 
     /**
-     * Registers everything that has no labels; series with labels begin with their first value.
+     * Registers the metrics without labels; labelled series start with their first value.
      *
      * @param version of this program, for the info metric
-     * @param partitionSeriesMax partitions that get series of their own, 0 or more; those beyond are in the sums only
+     * @param partitionSeriesMax partitions that get series of their own, 0 or more; the others appear only in the sums
      */
     public DaemonMetrics(SnapshotCache snapshots, Clock clock, String version, int partitionSeriesMax) {
         this.snapshots = snapshots;
         registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, new PrometheusRegistry(), clock);
         gauges = new SnapshotGauges(registry, partitionSeriesMax);
-        // Not through the meter registry, which takes the suffix _info away.
+        // Not through the meter registry, which strips the suffix _info.
         Info.builder()
                 .name(Metric.BUILD.id())
                 .help(Metric.BUILD.help())
@@ -68,7 +66,7 @@ public final class DaemonMetrics implements EngineMetrics, AutoCloseable {
                 .addLabelValues(version);
     }
 
-    /** Adds memory, collector, thread, file descriptor and processor metrics of this process. To be called once. */
+    /** Adds memory, GC, thread, file descriptor and CPU metrics of this process. To be called once. */
     public DaemonMetrics withProcess() {
         JvmGcMetrics collector = new JvmGcMetrics();
         List<MeterBinder> binders = List.of(
@@ -82,9 +80,7 @@ public final class DaemonMetrics implements EngineMetrics, AutoCloseable {
         return this;
     }
 
-    /**
-     * Everything in the text format 0.0.4 of Prometheus. Blocks for the deadline of the snapshot at most.
-     */
+    /** Returns all metrics in the Prometheus text format 0.0.4. Blocks until the snapshot's deadline at most. */
     public String scrape() {
         SnapshotCache.Reading reading = snapshots.current();
         // One scrape at a time: rows of one snapshot never mix with those of another.
@@ -130,7 +126,7 @@ public final class DaemonMetrics implements EngineMetrics, AutoCloseable {
                 registry.remove(meter);
             }
         }
-        // Last: an append at the same time must not leave meters here that the registry no longer has.
+        // Removed last, so that a concurrent append cannot leave meters in this map that the registry no longer has.
         copies.remove(mirror);
     }
 
@@ -156,7 +152,7 @@ public final class DaemonMetrics implements EngineMetrics, AutoCloseable {
 
     private record CopyMeters(Counter fetched, Counter bytes, Counter batches, Timer duration) {}
 
-    /** Ends the registry; a scrape after it is empty. Idempotent. */
+    /** Closes the registry; a later scrape is empty. Idempotent. */
     @Override
     public void close() {
         registry.close();

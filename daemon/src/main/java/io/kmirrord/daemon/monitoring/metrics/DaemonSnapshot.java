@@ -12,11 +12,11 @@ import java.util.Map;
 /**
  * State of a daemon at one moment. Immutable.
  *
- * @param partitions led here, in any order
+ * @param partitions led by the local broker, in any order
  * @param ownership of the mirrors that this daemon coordinates; empty when there are none
- * @param certificates that this daemon shows to brokers, by what for: {@code destination} or {@code source} and a profile
- * @param findings about the partitions led here, by mirror
- * @param rpoUsed the largest part of an RPO limit that a partition led here has used, by the other cluster's mirror
+ * @param certificates that this daemon presents to brokers, by purpose: {@code destination} or {@code source} and a profile
+ * @param findings about the locally led partitions, by mirror
+ * @param rpoUsed the largest part of an RPO limit that a locally led partition has used, by the other cluster's mirror
  */
 public record DaemonSnapshot(
         List<PartitionRow> partitions,
@@ -29,7 +29,7 @@ public record DaemonSnapshot(
         Map<String, List<Finding>> findings,
         Map<String, Double> rpoUsed) {
 
-    /** Nothing is known yet: nothing led, nothing healthy. */
+    /** The initial snapshot: no partition is led, and no component is healthy. */
     public static final DaemonSnapshot NONE = new DaemonSnapshot(
             List.of(),
             List.of(),
@@ -48,7 +48,7 @@ public record DaemonSnapshot(
         rpoUsed = Map.copyOf(rpoUsed);
     }
 
-    /** Of a daemon whose broker enforces no RPO limit. */
+    /** Creates the snapshot of a daemon whose broker enforces no RPO limit. */
     public DaemonSnapshot(
             List<PartitionRow> partitions,
             List<Ownership> ownership,
@@ -67,7 +67,7 @@ public record DaemonSnapshot(
      * @param expected partitions of the mirror, 0 or more
      * @param unowned those of them that no daemon acts for, 0 to expected
      * @param notSynced groups, configs and the like that are not synced, by reason
-     * @param groups what was done with group offsets since this daemon coordinates the mirror
+     * @param groups group offset sync statistics since this daemon became the mirror's coordinator
      * @param findings about the mirror as a whole
      * @param recoveryPoint 1 if a recent search found a consistent recovery point, else 0; -1 if the coordinator does not search
      * @param recoveryPointAgeMs as in {@link io.kmirrord.statemachine.view.Coordinated#pointAgeMs}
@@ -92,7 +92,7 @@ public record DaemonSnapshot(
      * Group offsets of a mirror. Immutable.
      *
      * @param committed offsets, 0 or more
-     * @param ageMs since the end of the last round that could be done; while there was none, since this daemon became the coordinator
+     * @param ageMs since the end of the last successful round; if there was none, since this daemon became the coordinator
      */
     public record GroupFigures(long committed, long ageMs) {}
 
@@ -107,11 +107,11 @@ public record DaemonSnapshot(
     /**
      * The storage bridge of the local node. Immutable.
      *
-     * @param linked it found all that it needs in its broker; false too while that is not known
-     * @param problem why one of both is false, a phrase for an operator; empty when both are true
+     * @param linked whether it found all the Kafka internals that it needs; also false while that is unknown
+     * @param problem why either is false, a phrase for an operator; empty when both are true
      */
     public record BridgeHealth(boolean connected, boolean linked, String problem, Response.BridgeState state) {
-        /** Of a bridge that has not reported its state. */
+        /** Creates the health of a bridge that has not reported its state. */
         public BridgeHealth(boolean connected, boolean linked, String problem) {
             this(connected, linked, problem, Response.BridgeState.UNKNOWN);
         }

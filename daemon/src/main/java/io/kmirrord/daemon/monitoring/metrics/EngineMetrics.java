@@ -10,15 +10,15 @@ import io.kmirrord.statemachine.decision.FailureCode;
  */
 public interface EngineMetrics extends CopyMeter {
 
-    /** The source's log start overtook a partition's copy by this many offsets, 1 or more. */
+    /** Records that the source's log start offset overtook a mirror partition by this many offsets, 1 or more. */
     void gap(String mirror, long offsets);
 
     /** A partition became FAILED. */
     void failed(String mirror, FailureCode code);
 
-    /** Copies were compared with this many bytes of the source. */
+    /** Records that mirror partitions were compared with this many bytes of the source. */
     void verified(String mirror, long bytes);
 
-    /** The mirror is gone: its counters end. Idempotent; a later event of the same mirror begins them anew. */
+    /** Removes the counters of a deleted mirror. Idempotent; a later event of the same mirror recreates them. */
     void forget(String mirror);
 }

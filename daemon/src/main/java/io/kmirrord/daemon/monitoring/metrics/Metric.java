@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.Tags;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Every metric of the daemon itself: its name as scraped, its labels, what it says. Immutable. */
+/** The daemon's own metrics, each with its scraped name, labels and help text. Immutable. */
 public enum Metric {
     PARTITIONS(Kind.GAUGE, "kmirrord_partitions", "Mirror partitions led by this node, by state", "mirror", "state"),
     PARTITIONS_EXPECTED(
@@ -272,12 +272,12 @@ public enum Metric {
         return kind;
     }
 
-    /** As Prometheus stores it, the unit and the suffix of counters included. */
+    /** Returns the name as Prometheus stores it, including the unit and the suffix of counters. */
     public String exposedName() {
         return exposedName;
     }
 
-    /** A phrase without a full stop. */
+    /** Returns the help text, a phrase without a final period. */
     public String help() {
         return help;
     }

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Registered by the engine: returns its state. */
+/** Supplies the engine's state. The engine registers it. */
 @FunctionalInterface
 public interface MetricsSource {
 
     /**
-     * Asks all queues of the engine. Called from any thread, never again before the answer to the call before; must not
-     * block. A queue that does not move is allowed to keep the answer away for ever: whoever asks has a deadline.
+     * Queries all queues of the engine. Called from any thread, but never before the previous call has completed; must not block. A stalled
+     * queue may delay the result indefinitely, because the caller has a deadline.
      *
-     * @return completes on any thread; exceptionally when there is no answer, which counts as none
+     * @return completes on any thread; an exceptional completion counts as no result
      */
     CompletionStage<DaemonSnapshot> snapshot();
 

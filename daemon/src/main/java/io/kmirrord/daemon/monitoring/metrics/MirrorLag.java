@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Figures of one mirror, gathered from its partitions. Confined to one thread while it is filled. */
+/** Statistics of one mirror, gathered from its partitions. Confined to one thread while it is filled. */
 final class MirrorLag {
-    /** States in which a partition follows the source, or is about to: there its lag should be known. */
+    /** States in which a partition follows the source, or is about to, so that its lag should be known. */
     private static final Set<StateName> FOLLOWING = EnumSet.of(
             StateName.UNKNOWN,
             StateName.PREPARING,
@@ -64,12 +64,12 @@ final class MirrorLag {
         return millis;
     }
 
-    /** Returns how long the source has not answered, in milliseconds; 0 while it answers. */
+    /** Returns how long the source has not responded, in milliseconds; 0 while it responds. */
     long sourceAwayMs() {
         return sourceAwayMs;
     }
 
-    /** Partitions that follow the source, or are about to, and of which one of both lags is not known. */
+    /** Returns the number of partitions that follow the source, or are about to, and whose lag in records or in time is unknown. */
     int unknown() {
         return unknown;
     }

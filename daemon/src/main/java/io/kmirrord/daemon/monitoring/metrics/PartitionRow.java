@@ -5,13 +5,13 @@ import io.kmirrord.statemachine.StateName;
 import java.util.Comparator;
 
 /**
- * A mirror partition that is led here. Immutable; ordered by mirror, topic and partition.
+ * A mirror partition that the local broker leads. Immutable; ordered by mirror, topic and partition.
  *
  * @param partition number of the partition, 0 or more
- * @param lagRecords offsets from the end of the copy to the source's high watermark, or {@link #UNKNOWN}
- * @param lagMs age of the copy in milliseconds, or {@link #UNKNOWN}
- * @param sourceAwayMs how long the source has not answered, in milliseconds; 0 while it answers
- * @param verified what comparisons with the source found
+ * @param lagRecords offsets from the end of the mirror partition to the source's high watermark, or {@link #UNKNOWN}
+ * @param lagMs replication lag in milliseconds, or {@link #UNKNOWN}
+ * @param sourceAwayMs how long the source has not responded, in milliseconds; 0 while it responds
+ * @param verified the results of comparisons with the source
  */
 public record PartitionRow(
         String mirror,
@@ -23,13 +23,13 @@ public record PartitionRow(
         long sourceAwayMs,
         Verified verified)
         implements Comparable<PartitionRow> {
-    /** In place of a lag that is not known. */
+    /** The value of an unknown lag. */
     public static final long UNKNOWN = -1;
 
     /**
-     * Comparison of a copy with its source.
+     * Comparison of a mirror partition with its source.
      *
-     * @param offset below it everything was compared once, or {@link #UNKNOWN}
+     * @param offset all records below it were compared at least once, or {@link #UNKNOWN}
      * @param fullAgeMs since the last full comparison began, or {@link #UNKNOWN} if there was none
      * @param differences that the last comparison found, 0 or more
      */

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last snapshot of the engine, requested anew when it is older than a second. However many ask, the engine has one
- * question at a time: queues that do not move are not filled with questions. Thread-safe.
+ * Caches the engine's last snapshot, and refreshes it when it is older than a second. At most one request to the engine is in flight,
+ * regardless of the number of callers, so that stalled queues do not fill up. Thread-safe.
  */
 public final class SnapshotCache {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotCache.class);
@@ -28,10 +28,10 @@ public final class SnapshotCache {
     private long takenAt;
 
     /**
-     * Asks nothing yet.
+     * Creates a cache without querying the engine.
      *
      * @param nanoClock monotonic, in nanoseconds
-     * @param timeout how long {@link #current} waits for an answer at most
+     * @param timeout how long {@link #current} waits for a response at most
      */
     public SnapshotCache(MetricsSource source, LongSupplier nanoClock, Duration timeout) {
         this.source = source;
@@ -41,9 +41,9 @@ public final class SnapshotCache {
     }
 
     /**
-     * Present state of the engine, or the last one if it does not answer in time.
+     * The engine's current state, or the last one if it does not respond in time.
      *
-     * @param age since it was taken; since the cache was made when there never was an answer
+     * @param age since the snapshot was taken; since the cache was created if the engine has never responded
      */
     public record Reading(DaemonSnapshot snapshot, Duration age) {}
 
@@ -69,7 +69,7 @@ public final class SnapshotCache {
             }
             pending = requested.whenComplete(this::answered);
             if (pending.isDone()) {
-                // It was answered before it could be remembered.
+                // The request completed before it could be stored.
                 pending = null;
             }
         }
@@ -95,7 +95,7 @@ public final class SnapshotCache {
         try {
             question.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            // The age of the reading says so; a failure was logged where it arrived.
+            // The age of the reading shows this. A failure was already logged when it arrived.
             LOG.debug("no new snapshot", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -22,8 +22,8 @@ import java.util.function.BiConsumer;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The gauges that show a snapshot. Each showing replaces all rows, so that a partition that moved away leaves nothing
- * behind. Not thread-safe.
+ * The gauges that expose a snapshot. Each update replaces all rows, so that a partition that has moved leaves no stale series. Not
+ * thread-safe.
  */
 final class SnapshotGauges {
     private static final double MS_PER_SECOND = 1_000;
@@ -68,7 +68,7 @@ final class SnapshotGauges {
         perMirror(Metric.SOURCE_AWAY, mirrors, lag -> lag.sourceAwayMs() / MS_PER_SECOND);
         perMirror(Metric.COPY_DIFFERENCES, mirrors, MirrorLag::differences);
         perMirror(Metric.VERIFY_AGE, mirrors, lag -> lag.verifiedAgeMs() / MS_PER_SECOND);
-        // In a fixed order, not the worst first: a choice that changes with the lag would make new series for ever.
+        // In a fixed order, not the worst first: a selection that changes with the lag would keep creating new series.
         List<PartitionRow> shown = snapshot.partitions().stream()
                 .sorted()
                 .limit(partitionSeriesMax)
@@ -126,7 +126,7 @@ final class SnapshotGauges {
         return Math.max(0, now.snapshot().partitions().size() - partitionSeriesMax);
     }
 
-    /** Every state has a series, with 0 too: an alert on a series that is not there would never fire. */
+    /** Every state has a series, even at 0, because an alert on an absent series would never fire. */
     private void states(SortedMap<String, MirrorLag> mirrors) {
         List<MultiGauge.Row<?>> rows = new ArrayList<>();
         mirrors.forEach((mirror, figures) -> {
@@ -137,7 +137,7 @@ final class SnapshotGauges {
         replace(Metric.PARTITIONS, rows);
     }
 
-    /** One series for each mirror; a negative value is one that is not known, and has none. */
+    /** Exposes one series for each mirror. A negative value is unknown, and gets no series. */
     private <T> void perMirror(Metric metric, Map<String, T> mirrors, ToDoubleFunction<T> value) {
         List<MultiGauge.Row<?>> rows = new ArrayList<>();
         mirrors.forEach((mirror, figures) -> {
@@ -149,7 +149,7 @@ final class SnapshotGauges {
         replace(metric, rows);
     }
 
-    /** As {@link #perMirror}, for each partition. */
+    /** Like {@link #perMirror}, for each partition. */
     private void perPartition(Metric metric, List<PartitionRow> partitions, ToDoubleFunction<PartitionRow> value) {
         List<MultiGauge.Row<?>> rows = new ArrayList<>();
         for (PartitionRow partition : partitions) {

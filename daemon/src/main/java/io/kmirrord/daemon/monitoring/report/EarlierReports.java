@@ -22,7 +22,7 @@ public final class EarlierReports implements AutoCloseable {
     private final Duration patience;
     private final CompletableFuture<List<ProgressNeed.Daemon>> predecessor;
 
-    /** To be created before this daemon's first heartbeat, which replaces the one that tells where its predecessor's reports end. */
+    /** To be created before this daemon's first heartbeat, which replaces the one that records where its predecessor's reports end. */
     public EarlierReports(StateTopicConfig config, StateTopic topic, int nodeId) {
         this.topic = topic;
         reader = StateClients.progressReader(config);

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries a partition's last known offsets into this daemon's snapshots, after a restart or a leader change while the source is
- * unreachable or the partition is paused. The loss of a failover is known from them alone. Confined to its queue.
+ * Carries a partition's last known offsets into this daemon's snapshots, after a restart or a leader change while the source is unreachable
+ * or the partition is paused. The loss of a failover can be computed only from these offsets. Confined to its queue.
  */
 final class LastKnown {
     private static final Logger LOG = LoggerFactory.getLogger(LastKnown.class);

@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks all partitions every few seconds: writes a snapshot of their progress when it is due, says which stand still although the
+ * Checks all partitions every few seconds: writes a snapshot of their progress when it is due, reports those that are stalled although the
  * source is ahead, and logs a summary. Confined to its queue.
  */
 public final class Reporter {
@@ -62,7 +62,7 @@ public final class Reporter {
         lastKnown = new LastKnown(queue, earlier);
     }
 
-    /** Begins to report. To be called once. */
+    /** Starts reporting. To be called once. */
     public void start(Duration summaryInterval) {
         queue.schedule(this::check, PROGRESS);
         queue.repeat(() -> summarize(last), summaryInterval);

@@ -45,7 +45,7 @@ public final class Snapshots {
         return snapshot;
     }
 
-    /** Returns whether the snapshot is to be written, and if so takes it as written. */
+    /** Returns whether the snapshot is to be written, and if so marks it as written. */
     public boolean take(List<PartitionProgress> snapshot, long monotonicMs) {
         long elapsedMs = monotonicMs - writtenMs;
         boolean spaced = elapsedMs >= SPACING_MS_PER_PARTITION * snapshot.size();

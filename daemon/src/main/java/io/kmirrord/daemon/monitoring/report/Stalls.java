@@ -17,7 +17,7 @@ final class Stalls {
     private static final long STILL_MS = 20_000;
     private static final long REPORT_MS = 60_000;
     private static final int NAMED = 3;
-    /** States in which nothing has to happen. */
+    /** States in which no progress is expected. */
     private static final Set<StateName> AT_REST =
             Set.of(StateName.UNKNOWN, StateName.PAUSED, StateName.STOPPED, StateName.FAILED);
 
@@ -29,15 +29,15 @@ final class Stalls {
     /**
      * A partition at its last progress.
      *
-     * @param reported the standstill is in a report, or waits for one
+     * @param reported whether the stall is in a report, or waits for one
      */
     private record Seen(String mark, long sinceMs, boolean reported) {}
 
     /**
      * Checks all partitions.
      *
-     * @param nowMs any clock that goes on
-     * @return reasons of the partitions that stand still
+     * @param nowMs any advancing clock
+     * @return reasons of the stalled partitions
      */
     Map<PartitionId, String> check(List<ActorStatus> all, long nowMs) {
         Map<PartitionId, String> still = new HashMap<>();
@@ -54,10 +54,10 @@ final class Stalls {
                 continue;
             }
             if (nowMs - before.sinceMs() >= STILL_MS) {
-                // Without the time, which would make another text, and another record of progress, each time.
+                // The time is omitted, because it would change the text and cause a new progress record on every check.
                 String why = status.state().name() + " without progress: " + status.doing();
                 still.put(id, why);
-                // The watcher of a source logs once that it is away, not for each partition.
+                // The watcher of a source logs once that it is unreachable, not for each partition.
                 if (!before.reported() && status.sourceAwaySinceMs() < 0) {
                     unreported.put(id, status.partition() + " " + why);
                     seen.put(id, new Seen(mark, before.sinceMs(), true));
@@ -67,14 +67,14 @@ final class Stalls {
         if (!seen.isEmpty()) {
             seen.keySet().retainAll(ActorStatus.ids(all));
         }
-        // A report can be a minute late, and must not name a standstill that is over.
+        // A report can be a minute late, and must not name a stall that has ended.
         unreported.keySet().retainAll(still.keySet());
         return still;
     }
 
     /**
-     * Returns one line about the partitions that came to a standstill since the last one, null if there are none or the last
-     * line is less than a minute old: on a busy cluster thousands stand still together, for one cause.
+     * Returns one line about the partitions that have stalled since the last line; null if there are none, or the last line is less than a
+     * minute old. On a busy cluster, thousands of partitions stall together for one cause.
      */
     @Nullable
     String report(long nowMs) {
@@ -97,7 +97,7 @@ final class Stalls {
 
     private static String mark(ActorStatus status) {
         var progress = status.progress();
-        // A source that is back has as long as any other until its partitions count as standing still.
+        // After a source recovers, its partitions get the full timeout before they count as stalled.
         return status.state().name()
                 + (status.sourceAwaySinceMs() < 0 ? " " : " without source ")
                 + (progress == null

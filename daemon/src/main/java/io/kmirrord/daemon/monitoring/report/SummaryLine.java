@@ -16,9 +16,9 @@ final class SummaryLine {
     /**
      * For example {@code 12 partitions led here: 11 MIRRORING, 1 FAILED; 104.2 MB/s; at least 51023 offsets behind}.
      *
-     * @param states how many partitions are in each
-     * @param appendedBytes since the line before
-     * @param elapsed since the line before, above 0
+     * @param states the number of partitions in each state
+     * @param appendedBytes since the previous line
+     * @param elapsed since the previous line, above 0
      */
     static String of(Map<StateName, Integer> states, Quantity lag, long appendedBytes, Duration elapsed) {
         int partitions = 0;

@@ -24,10 +24,10 @@ record NotifyCommand(Path program, Duration deadline) {
     private static final int OUTPUT_BYTES = 4_096;
 
     /**
-     * Blocks until the message was taken, for the deadline at most.
+     * Blocks until the message is accepted, or until the deadline.
      *
      * @param assignments such as {@code READY=1}
-     * @throws IOException when it was not; the message says why
+     * @throws IOException if it was not accepted; the message gives the reason
      */
     void send(List<String> assignments) throws IOException {
         List<String> command = new ArrayList<>();

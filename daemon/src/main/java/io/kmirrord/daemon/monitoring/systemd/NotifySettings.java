@@ -7,15 +7,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings from systemd, out of this process's environment. Immutable.
+ * Settings from systemd, read from this process's environment. Immutable.
  *
- * @param listening somebody takes messages
- * @param watchdog the process is killed when no notification came for this long; empty when systemd watches nothing
+ * @param listening whether a socket receives messages
+ * @param watchdog the process is killed when no notification arrives for this long; empty when the watchdog is disabled
  */
 record NotifySettings(boolean listening, Optional<Duration> watchdog) {
     private static final long NANOS_PER_MICRO = 1_000;
 
-    /** Reads NOTIFY_SOCKET, WATCHDOG_USEC and WATCHDOG_PID; a watchdog that is meant for another process is none. */
+    /** Reads NOTIFY_SOCKET, WATCHDOG_USEC and WATCHDOG_PID; a watchdog that is meant for another process is ignored. */
     static NotifySettings of(Map<String, String> environment, long pid) {
         boolean listening = !environment.getOrDefault("NOTIFY_SOCKET", "").isEmpty();
         String forPid = environment.getOrDefault("WATCHDOG_PID", "");

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports to systemd, or does nothing when the process was not started by it. A message that cannot be sent is logged
- * and harms nothing else. Thread-safe; no method blocks but {@link #stopping} and {@link #close}.
+ * Reports to systemd, or does nothing when the process was not started by it. A message that cannot be sent is logged and has no other
+ * effect. Thread-safe; no method blocks except {@link #stopping} and {@link #close}.
  */
 public final class ServiceNotifier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceNotifier.class);
@@ -43,11 +43,11 @@ public final class ServiceNotifier implements AutoCloseable {
     }
 
     /**
-     * The process is up, which is what READY means: a broker that recovers its logs for an hour must not make systemd
-     * kill the daemon beside it. From now on notifications are sent while there is no problem.
+     * Reports READY, which only means that the process is up: a broker that recovers its logs for an hour must not make systemd kill its
+     * daemon. From then on, watchdog notifications are sent while there is no problem.
      *
-     * @param liveness reasons to restart the process, empty if there are none; called on this notifier's thread, may
-     *     block for a few seconds
+     * @param liveness reasons to restart the process, empty if there are none; called on this notifier's thread, may block for a few
+     *     seconds
      */
     public void ready(Supplier<List<String>> liveness) {
         post(List.of("READY=1", "STATUS=running"));
@@ -66,7 +66,7 @@ public final class ServiceNotifier implements AutoCloseable {
         return watchdog.dividedBy(PROBES_PER_TIMEOUT);
     }
 
-    /** The process ends. Waits until systemd knows, one second at most. To be called before anything else is closed. */
+    /** Reports that the process is stopping, and waits up to one second for systemd. To be called before anything else is closed. */
     public void stopping() {
         if (!settings.listening()) {
             return;
@@ -109,7 +109,7 @@ public final class ServiceNotifier implements AutoCloseable {
         }
     }
 
-    /** Ends the thread; what is being sent is left to its deadline. Idempotent. */
+    /** Stops the thread; a message in flight runs until its deadline. Idempotent. */
     @Override
     public void close() {
         thread.shutdownNow();

@@ -114,7 +114,7 @@ final class StateCleanupTest {
 
     @ParameterizedTest
     @EnumSource
-    void anyDoubtKeepsTheTopic(Doubt doubt) {
+    void aTopicIsKeptIfItsAbsenceIsUncertain(Doubt doubt) {
         runAfter(Duration.ZERO);
         switch (doubt) {
             case SOURCE_HAS_IT -> site.source.admin().fakeConfigs().refuse("t-old", null);
@@ -134,7 +134,7 @@ final class StateCleanupTest {
     }
 
     @Test
-    void oneDoubtRestartsTheDelay() {
+    void oneInconclusiveCheckRestartsTheDelay() {
         runAfter(Duration.ZERO);
         sourceResponds(ConfigRefusal.Kind.DENIED);
         runAfter(DELAY);
@@ -177,7 +177,7 @@ final class StateCleanupTest {
     }
 
     @Test
-    void whatSurvivedALossOfTheStateTopicStays() {
+    void recordsThatSurviveALossOfTheStateTopicAreKept() {
         site.topic.put(new RecordKey.MirrorTopic("m", "t-live", 10, 0, "op"), null);
         site.states.state("undefined", "other", NEW, 0, 10, StateName.MIRRORING);
         passTheDelay();

@@ -36,7 +36,7 @@ final class HeartbeatMonitorTest {
         return heartbeats.of(OTHER, ns(atSeconds)).kind();
     }
 
-    /** One look of a daemon, every 5 s: it asks, and probes where a heartbeat is late and the partition takes writes. */
+    /** One check, as a daemon makes every 5 s: queries the health, and probes if a heartbeat is late and the partition is writable. */
     private Kind check(int atSeconds, boolean writable) {
         Kind kind = other(atSeconds);
         if (writable && heartbeats.doubted(ns(atSeconds)).contains(PARTITION)) {
@@ -46,7 +46,7 @@ final class HeartbeatMonitorTest {
     }
 
     @Test
-    void aDaemonIsDeadWhoseHeartbeatsAreMissingBetweenOurProbes() {
+    void aDaemonIsDeadIfNoHeartbeatArrivesBetweenProbes() {
         beat(0, OTHER);
         beat(5, OTHER);
         assertThat(check(10, true)).isEqualTo(Kind.LIVE);
@@ -60,7 +60,7 @@ final class HeartbeatMonitorTest {
     }
 
     @Test
-    void onlyACountThatChangesHereIsASignThatADaemonLives() {
+    void onlyAnObservedChangeOfTheCountProvesLiveness() {
         heartbeats.take(OTHER, new RecordValue.Heartbeat(7, "host", "1.0", true, 0, ""), 0);
         assertThat(other(1)).as("may have lain in the topic for years").isEqualTo(Kind.UNKNOWN);
         for (int at = 0; at <= 15; at += 5) {
@@ -71,7 +71,7 @@ final class HeartbeatMonitorTest {
     }
 
     @Test
-    void aNodeWithoutADaemonIsFoundOut() {
+    void aNodeWithoutADaemonIsDetected() {
         for (int at = 0; at <= 10; at += 5) {
             assertThat(check(at, true)).isEqualTo(Kind.UNKNOWN);
         }
@@ -79,15 +79,15 @@ final class HeartbeatMonitorTest {
     }
 
     @Test
-    void aCountThatFellIsADaemonWhoseClockWasSetBack() {
+    void aLowerCountIsTreatedAsAClockThatWasSetBack() {
         beat(0, OTHER);
         heartbeats.take(OTHER, new RecordValue.Heartbeat(3, "host", "1.0", false, 0, ""), ns(5));
         assertThat(other(6)).isEqualTo(Kind.NOT_LINKED);
     }
 
-    /** Its leader is down, or slow, while ours are written: a daemon that lives cannot show it. */
+    /** The partition's leader is down or slow, while local heartbeats are written. A live daemon cannot prove its liveness then. */
     @Test
-    void aDaemonWhosePartitionTakesNoWritesIsNotDead() {
+    void aDaemonWhosePartitionIsNotWritableIsNotDead() {
         beat(0, SELF, OTHER);
         beat(5, SELF, OTHER);
         for (int at = 10; at <= 120; at += 5) {
@@ -101,7 +101,7 @@ final class HeartbeatMonitorTest {
     }
 
     @Test
-    void nobodyIsProbedWhoIsOnTimeOrIsNotAskedFor() {
+    void nodesThatAreOnTimeOrNotQueriedAreNotProbed() {
         beat(0, SELF, OTHER, 3);
         beat(5, SELF, OTHER, 3);
         other(10);
@@ -111,7 +111,7 @@ final class HeartbeatMonitorTest {
     }
 
     @Test
-    void nobodyTakesItselfForDead() {
+    void aDaemonNeverConsidersItselfDead() {
         assertThat(heartbeats.of(SELF, ns(100)).kind()).isEqualTo(Kind.UNKNOWN);
         beat(100, SELF);
         beat(105, SELF);

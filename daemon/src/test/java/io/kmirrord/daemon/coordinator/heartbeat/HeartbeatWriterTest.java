@@ -138,7 +138,7 @@ final class HeartbeatWriterTest {
     }
 
     @Test
-    void theCountGrowsWhateverTheClockDoes() {
+    void theCountIncreasesRegardlessOfTheClock() {
         start();
         awaitBeat(beat -> beat.beat() > 1_000_000);
         long first = topic.ask(view -> view.heartbeats().get(3)).beat();
@@ -150,7 +150,7 @@ final class HeartbeatWriterTest {
     }
 
     @Test
-    void aDaemonIsHeardAfterARestartWithAClockThatWasSetBack() {
+    void heartbeatsAreSeenAfterARestartWithAClockThatWasSetBack() {
         topic.put(
                 new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(9_000_000, "host", "1.0", false, 9_000_000, ""));
         start();
@@ -158,7 +158,7 @@ final class HeartbeatWriterTest {
     }
 
     @Test
-    void anotherDaemonOfTheNodeIsMetByAWriteThatTellsWhoTookOver() {
+    void aSecondDaemonOnTheNodeTriggersAWriteThatDetectsFencing() {
         start();
         awaitBeat(beat -> beat.beat() > 1_000_000);
         assertThat(ofStates.writes()).as("its own are no news").isEmpty();
@@ -168,9 +168,9 @@ final class HeartbeatWriterTest {
                 .isTrue();
     }
 
-    /** An answer was lost or late: the record is there all the same. */
+    /** The response was lost or late, but the record was written. */
     @Test
-    void anOwnHeartbeatWhoseWriteFailedIsNotTakenForAnotherDaemon() {
+    void anOwnHeartbeatWhoseWriteFailedIsNotMistakenForAnotherDaemons() {
         topic.refuse(new StateTopicException(StateTopicException.Reason.TIMEOUT, "no answer"));
         start();
         assertThat(Poll.until(Duration.ofSeconds(10), () -> topic.refused() > 0))

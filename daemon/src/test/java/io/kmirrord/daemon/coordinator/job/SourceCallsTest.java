@@ -38,21 +38,21 @@ final class SourceCallsTest {
     }
 
     @Test
-    void theClusterThatTheMirrorWasMadeForIsHandedOut() {
+    void theClusterThatTheMirrorWasCreatedForIsAccepted() {
         mirror("source");
         assertThat(source()).isSameAs(admin);
         assertThat(admin.forgotten()).isZero();
     }
 
     @Test
-    void beforeTheFirstStartAnyClusterIs() {
+    void anyClusterIsAcceptedBeforeTheFirstStart() {
         mirror(null);
         assertThat(source()).isSameAs(admin);
     }
 
     @Test
     @DisplayName("Wrong source cluster: another cluster under the same address is refused by both names, and not kept")
-    void anotherClusterIsRefused() {
+    void anotherClusterIsRejected() {
         mirror("source");
         admin.clusterId("another");
         assertThatThrownBy(this::source)
@@ -61,7 +61,7 @@ final class SourceCallsTest {
     }
 
     @Test
-    void aSourceThatKeptAJobWaitingDoesNotKeepTheNextOneWaitingUnlessAnOperatorAsks() {
+    void afterASourceTimeoutLaterJobsFailFastExceptForOperatorRequests() {
         AtomicInteger asked = new AtomicInteger();
         SourceAdmin silent = (SourceAdmin) Proxy.newProxyInstance(
                 SourceAdmin.class.getClassLoader(), new Class<?>[] {SourceAdmin.class}, (proxy, method, arguments) -> {

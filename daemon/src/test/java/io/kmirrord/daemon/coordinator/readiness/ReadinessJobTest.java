@@ -300,7 +300,7 @@ final class ReadinessJobTest {
     }
 
     @Test
-    void theWayBackNeedsTheSourcesDaemonsAndTopics() {
+    void aFailbackNeedsTheSourcesDaemonsAndTopics() {
         site.source.brokers(1);
         expect(Precaution.FAILBACK, Risk.NO_SOURCE_STATE);
         Map<Integer, RecordValue.Heartbeat> daemons =
@@ -367,7 +367,7 @@ final class ReadinessJobTest {
     }
 
     @Test
-    void aTopicOfASyncedGroupIsForgottenUnlessAMirrorOfThatSourceHasItOrItIsExcluded() {
+    void aTopicOfASyncedGroupIsReportedUnlessItIsMirroredOrExcluded() {
         CommittedOffset offset = new CommittedOffset(1, 0, "");
         source.fake().commit("shop", new TopicPartition("orders", 0), offset);
         source.fake().commit("unrelated", new TopicPartition("logs", 0), offset);

@@ -127,7 +127,7 @@ final class DiffJobTest {
     }
 
     @Test
-    void aclsAreComparedByWhatASyncWouldDo() {
+    void aclsAreComparedByTheChangesThatASyncWouldMake() {
         AclBinding both = FakeAcls.read("a", "User:both");
         AclBinding there = FakeAcls.read("a", "User:there");
         AclBinding own = FakeAcls.read("a", "User:own");
@@ -163,7 +163,7 @@ final class DiffJobTest {
     }
 
     @Test
-    void aSideWithoutAnAuthorizerIsNamed() {
+    void aClusterWithoutAnAuthorizerIsNamed() {
         source.fakeAcls().refuse(new AclRefusal(AclRefusal.Kind.NO_AUTHORIZER, "none"));
         assertThat(compare("acls").unread()).extracting(Unread::side).containsExactly(Side.SOURCE);
     }
@@ -178,7 +178,7 @@ final class DiffJobTest {
     }
 
     @Test
-    void aclsThatMayNotBeReadNameTheRight() {
+    void unreadableAclsAreReportedWithTheMissingPermission() {
         source.fakeAcls().refuse(new AclRefusal(AclRefusal.Kind.DENIED, "not you"));
         assertThat(compare("acls").unread())
                 .extracting(Unread::side, Unread::remedy)
@@ -187,7 +187,7 @@ final class DiffJobTest {
     }
 
     @Test
-    void topicsThatTheMirrorMeansAreComparedAndPatternsNarrowThem() {
+    void topicsThatTheMirrorMatchesAreComparedAndPatternsNarrowThem() {
         site.source.topic("b-not", new UUID(3, 3), 3);
         site.source.topic("other", new UUID(4, 4), 3);
         site.destination.topic("a", A, 2);
@@ -197,7 +197,7 @@ final class DiffJobTest {
     }
 
     @Test
-    void aPatternThatMatchesNothingIsRefusedWithWhatThereIs() {
+    void aPatternThatMatchesNothingIsRejectedWithTheAvailableTopics() {
         RecordValue.Outcome outcome = ask(60_000, List.of("c.*"), ALL);
         assertThat(outcome.done()).isFalse();
         assertThat(outcome.details()).containsEntry("code", "NO_TOPIC");
@@ -205,7 +205,7 @@ final class DiffJobTest {
     }
 
     @Test
-    void aSourceThatDoesNotAnswerIsTold() {
+    void anUnresponsiveSourceIsReported() {
         site.source.fail(new WireException(ErrorCategory.RETRY, "no broker of source:9092 answers", null));
         RecordValue.Outcome outcome = ask(60_000, List.of(), ALL);
         assertThat(outcome.done()).isFalse();
@@ -214,7 +214,7 @@ final class DiffJobTest {
     }
 
     @Test
-    void aSourceThatLetsNobodyInIsToldApart() {
+    void anAuthenticationFailureOnTheSourceIsReportedSeparately() {
         site.source.fail(new WireException(Errors.SASL_AUTHENTICATION_FAILED, "metadata of source:9092"));
         assertThat(ask(60_000, List.of(), ALL).details()).containsEntry("code", "DENIED");
     }
@@ -228,7 +228,7 @@ final class DiffJobTest {
     }
 
     @Test
-    void aDeniedSubjectIsNamedWithTheRightAndTheOthersAreShown() {
+    void aDeniedSubjectIsReportedWithThePermissionAndTheOthersAreShown() {
         source.fakeAccounts().failQuotas(new ClusterAuthorizationException("no"));
         site.accounts.failUsers(new ClusterAuthorizationException("no"));
         source.fakeConfigs().refuse("a", new ConfigRefusal(ConfigRefusal.Kind.DENIED, "Topic authorization failed"));
@@ -256,7 +256,7 @@ final class DiffJobTest {
     }
 
     @Test
-    void settingsThatCannotBeUsedAreNamedAndWhatDoesNotNeedThemIsShown() {
+    void invalidSettingsAreReportedAndIndependentSubjectsAreShown() {
         site.states.configure("m", "source", Map.of("groups.include", "("), List.of("a"));
         site.destination.topic("a", A, 2);
         DiffAnswer patterns = compare("topics", "groups");
@@ -269,14 +269,14 @@ final class DiffJobTest {
     }
 
     @Test
-    void settingsThatNobodyCanReadAreNoFailureOfAll() {
+    void unreadableSettingsDoNotFailTheWholeDiff() {
         site.states.configure("m", "source", Map.of("on.gap", "dance"), List.of("a"));
         DiffAnswer answer = compare("topics", "configs", "groups");
         assertThat(answer.unread()).extracting(Unread::subject).containsExactly("configs", "groups");
     }
 
     @Test
-    void anOldReleaseIsNoFailureOfAll() {
+    void anOldReleaseDoesNotFailTheWholeDiff() {
         source.fakeAccounts().failQuotas(new UnsupportedVersionException("no DESCRIBE_CLIENT_QUOTAS"));
         source.fakeAccounts().failUsers(new UnsupportedVersionException("no DESCRIBE_USER_SCRAM_CREDENTIALS"));
         DiffAnswer answer = compare("quotas", "users", "topics");
@@ -290,7 +290,7 @@ final class DiffJobTest {
     }
 
     @Test
-    void aSubjectThatIsNeverAnsweredDoesNotHoldUpTheOthers() {
+    void aSubjectWithoutAResponseDoesNotDelayTheOthers() {
         source.fakeAccounts().fallSilent();
         site.accounts.user("bob", "SCRAM-SHA-256");
         RecordValue.Outcome outcome = ask(1_300, List.of(), List.of("topics", "users"));
@@ -303,7 +303,7 @@ final class DiffJobTest {
     }
 
     @Test
-    void whatDoesNotFitIntoARecordIsCounted() {
+    void differencesThatDoNotFitIntoARecordAreCounted() {
         for (int number = 0; number < 30_000; number++) {
             site.accounts.user("user-with-quite-a-long-name-" + number, "SCRAM-SHA-256");
         }
@@ -318,7 +318,7 @@ final class DiffJobTest {
     }
 
     @Test
-    void aSubjectOfALaterReleaseIsNotReadAndExpiredRequestsAreLeftAlone() {
+    void aSubjectOfALaterReleaseIsNotReadAndExpiredRequestsAreIgnored() {
         site.topic.put(
                 new RecordKey.Request("m", "late"),
                 new DaemonRequest.DiffRequest(List.of(), ALL, site.clock.get() + 500));

@@ -21,7 +21,7 @@ final class OldRequestsTest {
     private final OldRequests requests = new OldRequests();
 
     @Test
-    void whatNobodyClearedAwayGoesOnceItExpiredLongAgo() {
+    void anAbandonedRequestIsRemovedLongAfterItsExpiry() {
         requests.take(new StateRecord(KEY, new DaemonRequest.FormerRequest(5_000)), 0);
         assertThat(requests.tombstones(mirror -> true, OldRequests.KEEP_NS - 1, 6_000))
                 .isEmpty();
@@ -48,7 +48,7 @@ final class OldRequestsTest {
 
     @ParameterizedTest
     @MethodSource("abandoned")
-    void anAnsweredRequestOfACommandThatDidNotWaitIsRemovedBeforeItsOutcome(DaemonRequest request) {
+    void aCompletedRequestOfACommandThatDidNotWaitIsRemovedBeforeItsOutcome(DaemonRequest request) {
         requests.take(new StateRecord(KEY, request), 0);
         requests.take(new StateRecord(OUTCOME, new RecordValue.Outcome(true, "", 1, 0, Map.of())), 0);
         assertThat(requests.tombstones(mirror -> true, OldRequests.KEEP_NS, 6_000))
@@ -59,7 +59,7 @@ final class OldRequestsTest {
     }
 
     @Test
-    void thePartsOfAnOutcomeGoWithItsRequest() {
+    void thePartsOfAnOutcomeAreRemovedWithItsRequest() {
         RecordKey part = new RecordKey.RequestOutcome("m", OutcomeParts.id("r-1", 3));
         requests.take(new StateRecord(KEY, new DaemonRequest.SurveyRequest(List.of(), 5_000)), 0);
         requests.take(new StateRecord(part, new RecordValue.Outcome(true, "", 1, 0, Map.of())), 0);
@@ -69,7 +69,7 @@ final class OldRequestsTest {
     }
 
     @Test
-    void anOutcomeGoesWithItsRequest() {
+    void anOutcomeIsRemovedWithItsRequest() {
         requests.take(new StateRecord(KEY, new DaemonRequest.SyncRequest(5_000)), 0);
         requests.take(new StateRecord(OUTCOME, new RecordValue.Outcome(true, "", 1, 0, Map.of())), 0);
         assertThat(requests.tombstones(mirror -> true, 0, 0)).isEmpty();

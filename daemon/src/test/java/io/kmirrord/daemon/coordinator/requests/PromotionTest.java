@@ -83,7 +83,7 @@ final class PromotionTest {
                 new PromotionCheck(List.of(topics), 0, PromotionCheck.BEFORE_STOP, site.clock.get() + 600_000, false));
     }
 
-    /** The wall clock runs at twice the speed. The monotonic clock stands, so only a quiet period of 0 elapses. */
+    /** The wall clock runs at twice the speed. The monotonic clock is frozen, so only a quiet period of 0 elapses. */
     private String leftAtTheTimeout(long quietMs) {
         site.queue.repeat(() -> site.clock.addAndGet(200), Duration.ofMillis(100));
         RecordValue.Outcome outcome = outcome(
@@ -151,7 +151,7 @@ final class PromotionTest {
     }
 
     @Test
-    void aDestinationThatHasEverythingIsLevelAndItsGroupsAreSyncedOnceMore() {
+    void aCaughtUpDestinationPassesAndItsGroupsAreSyncedOnceMore() {
         source.fake().commit("g", A0, new CommittedOffset(80, 3, ""));
         source.fake().commit("moved", A0, new CommittedOffset(80, 3, ""));
         site.groups.kind("moved", GroupList.Kind.ACTIVE);
@@ -166,7 +166,7 @@ final class PromotionTest {
     }
 
     @Test
-    void aGroupThatMovedWithItsOffsetsIsNotSaidToReadRecordsAgain() {
+    void aGroupThatMovedWithItsOffsetsIsNotReportedAsRereadingRecords() {
         source.fake().commit("moved", A0, new CommittedOffset(80, 3, ""));
         site.groups.commit("moved", A0, new CommittedOffset(90, 3, ""));
         site.groups.kind("moved", GroupList.Kind.ACTIVE);
@@ -279,12 +279,12 @@ final class PromotionTest {
     }
 
     @Test
-    void aLevelDestinationWaitsForTheQuietPeriod() {
+    void aCaughtUpDestinationWaitsForTheQuietPeriod() {
         assertThat(leftAtTheTimeout(1)).isEqualTo("the quiet period of 1 ms has not elapsed");
     }
 
     @Test
-    void whoStillWritesIsNamed() {
+    void activeProducersAreNamed() {
         source.producer(A0, "producer id 7 epoch 0");
         source.fake().grow(A0);
         assertThat(leftAtTheTimeout(0))

@@ -169,7 +169,7 @@ final class SurveyJobTest {
     }
 
     @Test
-    void checksThatDoNotEndCostNoOffsetsAndAreReported() {
+    void checksThatTimeOutAreReportedAndTheOffsetsAreStillReturned() {
         RecordKey.Request key = new RecordKey.Request("m", "r");
         Surveyor surveyor = new Surveyor(
                 site.calls(), () -> CompletableFuture.failedFuture(new IllegalStateException("no discovery")));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Starts of topics that begin later than at the source. */
+/** Tests starts of topics at a later offset than the source's log start. */
 final class ChosenStartsTest {
     private static final long TIME = 900_000;
 
@@ -60,7 +60,7 @@ final class ChosenStartsTest {
     }
 
     @Test
-    void aTopicBeginsAtATimeOrNowAndOneThatSaysNothingIsWhole() {
+    void aTopicStartsAtATimestampOrAtTheLatestOffset() {
         assertThat(start("s1", TIME, "a").done()).isTrue();
         assertThat(chosen("a")).as("partition 0 has no record from then on").isEqualTo(Map.of(0, 100L, 1, 60L));
         assertThat(start("s2", StartRequest.LATEST, "b").done()).isTrue();
@@ -68,16 +68,16 @@ final class ChosenStartsTest {
     }
 
     @Test
-    void aTopicThatIsHereIsNotStartedWithAHole() {
+    void anExistingTopicIsNotStartedWithAGap() {
         site.destination.topic("a", new UUID(1, 'a'), 2);
         RecordValue.Outcome refused = start("s1", TIME, "a");
         assertThat(refused.done()).isFalse();
         assertThat(refused.message()).contains("'a' exists on the destination", "start it without --from");
     }
 
-    /** Discovery would copy a topic that was left out, with its history. */
+    /** Discovery would replicate an omitted topic with its whole history. */
     @Test
-    void aCompactedTopicKeepsTheOthersFromStarting() {
+    void aCompactedTopicPreventsTheOthersFromStarting() {
         site.source.admin().fakeConfigs().set("a", "cleanup.policy", "compact,delete");
         RecordValue.Outcome refused = start("s1", TIME, "a", "b");
         assertThat(refused.done()).isFalse();
@@ -91,7 +91,7 @@ final class ChosenStartsTest {
     }
 
     @Test
-    void aPartitionThatDoesNotSayWhereToBeginIsNamed() {
+    void aPartitionWithoutAStartOffsetIsNamed() {
         site.source.admin().fake().noLog(new TopicPartition("a", 0));
         RecordValue.Outcome refused = start("s1", StartRequest.LATEST, "a");
         assertThat(refused.done()).isFalse();

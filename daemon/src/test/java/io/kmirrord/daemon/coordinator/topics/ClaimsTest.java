@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests which mirror gets a topic that two find at the same moment, and which discoveries are repeated before the next interval. */
+/** Tests which mirror gets a topic that two discover concurrently, and which discoveries are repeated before the next interval. */
 final class ClaimsTest {
     private static final RecordKey.Request START = new RecordKey.Request("m", "s1");
     private static final UUID A = new UUID(1, 1);
@@ -87,14 +87,14 @@ final class ClaimsTest {
     }
 
     @Test
-    void whoReadsTheOthersDesiredStateBesideItsOwnWithdrawsAndLooksAgain() {
+    void aMirrorThatSeesACompetingClaimWithdrawsAndRetries() {
         theOtherClaimsAtTheSameMoment();
         start();
         heard();
         await(() -> reported("ALSO_CLAIMED"));
         assertThat(desired("m", "b")).isFalse();
         assertThat(retries()).isZero();
-        // It was claimed only: the other withdraws too.
+        // The topic was only claimed, and the other mirror withdraws too.
         site.topic.put(new RecordKey.MirrorTopic("n", "b", 8, 0, "op"), null);
         await(() -> retries() == 1);
         assertThat(desired("m", "b")).isTrue();
@@ -109,7 +109,7 @@ final class ClaimsTest {
         });
     }
 
-    /** Puts the request {@link #START} for topic {@code b}, and returns what came of it. */
+    /** Writes the request {@link #START} for topic {@code b}, and returns its outcome. */
     private RecordValue.Outcome askToStartB() {
         site.topic.put(
                 START,
@@ -128,7 +128,7 @@ final class ClaimsTest {
     }
 
     @Test
-    void whoStartsATopicIsToldThatAnotherMirrorHasIt() {
+    void aStartReportsThatAnotherMirrorHasTheTopic() {
         site.states.configure("m", "source", Map.of(), List.of("a"));
         theOtherClaimsAtTheSameMoment();
         start();
@@ -141,7 +141,7 @@ final class ClaimsTest {
         assertThat(retries()).isZero();
     }
 
-    /** A stop came while producer ids were reserved, which takes seconds. */
+    /** A stop arrived while producer ids were being reserved, which takes seconds. */
     @Test
     void aStartThatWasWithdrawnWhileItWasServedStartsNothing() {
         site.states.configure("m", "source", Map.of(), List.of("a"));
@@ -161,7 +161,7 @@ final class ClaimsTest {
     }
 
     @Test
-    void whatAPredecessorClaimedAndDidNotAskForIsClaimedAnew() {
+    void aPredecessorsClaimWithoutACreationRequestIsClaimedAgain() {
         site.states.desired("m", "b", B, 8, 0, Desired.MIRRORING);
         site.states.desired("n", "b", B, 9, 0, Desired.MIRRORING);
         start();
@@ -173,7 +173,7 @@ final class ClaimsTest {
     }
 
     @Test
-    void whatWasAskedForIsNotWithdrawnAndAStopStays() {
+    void aClaimWithACreationRequestIsNotWithdrawnAndAStopIsKept() {
         site.states.desired("m", "b", B, 8, 0, Desired.MIRRORING);
         site.states.desired("n", "b", B, 9, 0, Desired.MIRRORING);
         Request.CreateTopic request = new Request.CreateTopic(
@@ -195,7 +195,7 @@ final class ClaimsTest {
     }
 
     @Test
-    void aLookThatHeardOfTooFewNodesIsTriedAgainLongBeforeTheNextInterval() {
+    void aDiscoveryThatSawTooFewNodesIsRetriedLongBeforeTheNextInterval() {
         start();
         await(() -> reported("NODES_UNKNOWN"));
         assertThat(retries()).isZero();
@@ -204,7 +204,7 @@ final class ClaimsTest {
     }
 
     @Test
-    void aLookThatDidNotReachTheSourceIsTriedAgainLongBeforeTheNextInterval() {
+    void aDiscoveryThatDidNotReachTheSourceIsRetriedLongBeforeTheNextInterval() {
         site.source.fail(new IllegalStateException("connection refused"));
         start();
         heard();

@@ -65,7 +65,7 @@ final class DiscoveryPlanTest {
     }
 
     @Test
-    void topicsThatMayNotBeDescribedHereAreNamedAndTheOthersStart() {
+    void topicsThatCannotBeDescribedOnTheDestinationAreNamedAndTheOthersStart() {
         source.topic("b", B, 1);
         source.topic("no-b", new UUID(1, 3), 1);
         source.topic("secret", new UUID(1, 4), 1);
@@ -88,7 +88,7 @@ final class DiscoveryPlanTest {
     }
 
     @Test
-    void nothingStartsByItselfWhereEverythingWasStoppedOrPaused() {
+    void noTopicStartsAutomaticallyIfAllAreStoppedOrPaused() {
         source.topic("b", B, 1);
         states.desired("m", "a", A, 4, 1, Desired.PAUSED);
         assertThat(plan().start()).isEmpty();
@@ -97,7 +97,7 @@ final class DiscoveryPlanTest {
     }
 
     @Test
-    void whatWasOnceDesiredOrIsThereIsNotStartedAgain() {
+    void aTopicWithADesiredStateOrOnTheDestinationIsNotStartedAgain() {
         source.topic("b", B, 1);
         destination.topic("b", B, 1);
         states.desired("m", "b", B, 3, 1, Desired.STOPPED);
@@ -113,7 +113,7 @@ final class DiscoveryPlanTest {
     @Test
     @DisplayName(
             "Manual changes: a topic that lived and was deleted at the destination is reported and never created again")
-    void neverCreatedAgain() {
+    void aDeletedMirrorTopicIsNeverRecreated() {
         destination.delete("a");
         DiscoveryPlan before = plan();
         assertThat(before.create()).extracting(SourceTopic::name).containsExactly("a");
@@ -144,7 +144,7 @@ final class DiscoveryPlanTest {
     }
 
     @Test
-    void aTopicDeletedAtTheSourceIsStoppedOnlyWhereTheSettingsSayItAndEveryPartitionKnowsIt() {
+    void aDeletedSourceTopicIsStoppedOnlyIfConfiguredAndEveryPartitionReportsIt() {
         source.topic("b", B, 1);
         source.delete("a");
         assertThat(plan(states.facts("m"), source, destination, "stop").stop())
@@ -186,7 +186,7 @@ final class DiscoveryPlanTest {
     }
 
     @Test
-    void aTopicOfWhichTheSourceTellsAPassingErrorIsNotTakenForAMissingOne() {
+    void aTransientSourceErrorIsNotMistakenForAMissingTopic() {
         source.error("a", Errors.LEADER_NOT_AVAILABLE);
         assertThat(plan().refused()).isEmpty();
         source.delete("a");
@@ -194,14 +194,14 @@ final class DiscoveryPlanTest {
     }
 
     @Test
-    void aTopicThatTheMirrorNamesAndTheSourceDoesNotTellIsNamed() {
+    void aNamedTopicThatTheSourceDoesNotListIsReported() {
         states.mirror("m", "source", List.of("a", "gone", "also-.*"), List.of());
         assertThat(plan().refused().get("gone")).extracting(Refusal::code).isEqualTo(RefusalCode.NO_TOPIC);
         assertThat(plan().refused()).containsOnlyKeys("gone");
     }
 
     @Test
-    void partitionsOnlyUpward() {
+    void thePartitionCountOnlyIncreases() {
         source.topic("a", A, 3, 7, 0);
         assertThat(plan().grow()).isEqualTo(Map.of("a", 3));
         source.topic("a", A, 3);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The coordinator finds new topics and reports them, at once when it is asked to. */
+/** Tests that the coordinator discovers and reports new topics, and does so immediately on request. */
 final class DiscoveryTest {
     private static final UUID A = new UUID(1, 1);
     private static final UUID B = new UUID(1, 2);
@@ -82,7 +82,7 @@ final class DiscoveryTest {
     }
 
     @Test
-    void whatIsLeftAloneIsReportedAndNoLongerThanItIs() {
+    void aTopicIsReportedOnlyWhileItIsSkipped() {
         site.destination.topic("b", new UUID(9, 9), 1);
         site.source.topic("b", B, 1);
         awaitReported("EXISTS_AT_DESTINATION");
@@ -99,7 +99,7 @@ final class DiscoveryTest {
     }
 
     @Test
-    void aLookThatFindsWhatTheLastOneFoundWritesNothing() {
+    void aDiscoveryWithAnUnchangedResultWritesNothing() {
         site.destination.topic("b", new UUID(9, 9), 1);
         site.source.topic("b", B, 1);
         awaitReported("EXISTS_AT_DESTINATION");
@@ -113,7 +113,7 @@ final class DiscoveryTest {
     }
 
     @Test
-    void aTopicThatCannotBeCreatedIsReportedUntilItIs() {
+    void aTopicThatCannotBeCreatedIsReportedUntilItsCreationSucceeds() {
         site.controller.refuse("no disk");
         site.source.topic("b", B, 1);
         awaitReported("NOT_CREATED");
@@ -204,7 +204,7 @@ final class DiscoveryTest {
     }
 
     @Test
-    void whoAsksIsToldWhatStartedAndGrewAndHowMuchIsLeftAlone() {
+    void theOutcomeReportsStartedGrownAndSkippedTopics() {
         site.source.topic("a", A, 3, 7, 1);
         site.source.topic("b", B, 1);
         site.destination.topic("c", new UUID(9, 9), 1);
@@ -255,7 +255,7 @@ final class DiscoveryTest {
     @Test
     @DisplayName(
             "a topic that was deleted at the source is kept; with on.source.delete=stop it is stopped, and stays so")
-    void aTopicDeletedAtTheSource() {
+    void aDeletedSourceTopicIsStoppedOnlyIfConfigured() {
         site.source.delete("a");
         for (int partition : List.of(0, 1)) {
             site.states.failed("m", "a", A, partition, 7, FailureCode.SOURCE_TOPIC_DELETED);

@@ -31,10 +31,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Records that clients wrote here are cut by no start before somebody agreed to that. */
+/** Tests that a start truncates records that clients wrote on the destination only after the operator confirms it. */
 final class LocalRecordsTest {
     private static final UUID A = new UUID(1, 1);
-    /** Of a stop. */
+    /** The leader epoch of a stop. */
     private static final int E = 1 << 20;
 
     private final CoordinatorFixture site = new CoordinatorFixture();
@@ -87,7 +87,7 @@ final class LocalRecordsTest {
     }
 
     @Test
-    void aStartThatWouldCutThemIsRefusedUntilTheirNumberIsConfirmed() {
+    void aStartThatWouldTruncateRecordsIsRejectedUntilTheirCountIsConfirmed() {
         site.source.position(new SourcePosition.Known(5, 1_000, 0));
         site.destination.write("a", 0, 1_200);
         RecordValue.Outcome refused = ask("s1", start(0));
@@ -124,7 +124,7 @@ final class LocalRecordsTest {
     }
 
     @Test
-    void aPreviewStartsNothingWhereNothingWouldBeCut() {
+    void aPreviewStartsNothingEvenIfNothingWouldBeTruncated() {
         RecordValue.Outcome shown = ask("s1", new DaemonRequest.StartPreview(start(0), site.clock.get() + 60_000));
         assertThat(shown.message())
                 .isEqualTo("would start a; no records written on the destination would be truncated");
@@ -132,9 +132,9 @@ final class LocalRecordsTest {
         assertThat(ask("s2", start(0)).done()).isTrue();
     }
 
-    /** A source that cannot tell what it has leaves the question to the partition, which sees the logs. */
+    /** If the source cannot report its position, the decision is left to the partition, which reads the logs. */
     @Test
-    void whatNobodyCouldSeeNobodyAgreedTo() {
+    void uncountedRecordsAreNotConfirmed() {
         site.source.position(new SourcePosition.ReverseNotStopped("back", "MIRRORING"));
         site.destination.write("a", 1, 10);
         assertThat(ask("s1", start(0)).done()).isTrue();
@@ -284,7 +284,7 @@ final class LocalRecordsTest {
     }
 
     @Test
-    void whatWasWrittenHereBeginsAtTheLaterOfBothStops() {
+    void localRecordsBeginAtTheLaterOfBothStops() {
         SourcePosition absent = new SourcePosition.Absent();
         assertThat(LocalRecords.from(null, absent)).as("never a mirror").isZero();
         assertThat(LocalRecords.from(stopped(100), absent))

@@ -19,7 +19,7 @@ final class SourceDrillsTest {
     private static final UUID B = new UUID(2, 2);
 
     @Test
-    void onlyRunningDrillsOfMirrorsFromTheAskingClusterCount() {
+    void onlyRunningDrillsOfMirrorsFromTheRequestingClusterCount() {
         try (CoordinatorFixture source = new CoordinatorFixture()) {
             source.states.mirror("m", "production", List.of("a", "b"), List.of());
             source.states.desired("m", "a", A, 7, 1, Desired.STOPPED);

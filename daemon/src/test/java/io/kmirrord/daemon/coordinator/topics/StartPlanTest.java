@@ -29,7 +29,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Every refusal of a start, and what starts otherwise. */
+/** Tests every rejection of a start, and which topics start otherwise. */
 final class StartPlanTest {
     private static final UUID A = new UUID(1, 1);
     private static final UUID B = new UUID(1, 2);
@@ -63,7 +63,7 @@ final class StartPlanTest {
     }
 
     @Test
-    void topicsThatTheProfileDoesNotAllowAreRefusedByFileAndHost() {
+    void topicsThatTheProfileDoesNotAllowAreRejectedWithFileAndHost() {
         source.policy(
                 new SourcePolicy(TopicPatterns.parse(List.of("b.*")), null, "/sources/west.properties on host h"));
         refused(
@@ -105,7 +105,7 @@ final class StartPlanTest {
     }
 
     @Test
-    void whatMatchesStartsAndWhatIsMissingIsCreated() {
+    void matchingTopicsStartAndMissingTopicsAreCreated() {
         there("b", B, 1);
         StartPlan plan = plan(5, ".*");
         assertThat(names(plan.start())).containsExactly("a", "b");
@@ -115,7 +115,7 @@ final class StartPlanTest {
     }
 
     @Test
-    void aNameOutrightIsThatTopicAlone() {
+    void aLiteralNameMatchesOnlyThatTopic() {
         source.topic("axb", OTHER, 1);
         source.topic("a.b", new UUID(3, 3), 1);
         assertThat(names(plan(5, "a.b").start())).containsExactly("a.b");
@@ -123,7 +123,7 @@ final class StartPlanTest {
     }
 
     @Test
-    void whatIsNotThereOrInternalOrExcludedIsRefusedByName() {
+    void missingInternalAndExcludedTopicsAreRejectedByName() {
         refused(RefusalCode.NO_TOPIC, "'nosuch' does not exist on the source", 5, "nosuch");
         refused(RefusalCode.NO_TOPIC, "'nosuch' does not exist on the source", 5, "a", "nosuch");
         refused(RefusalCode.INTERNAL_TOPIC, "'__consumer_offsets' is internal", 5, "__consumer_offsets");
@@ -135,7 +135,7 @@ final class StartPlanTest {
     }
 
     @Test
-    void aSecondStartIsRefusedUnlessAPatternAlsoFindsNewOnes() {
+    void aSecondStartIsRejectedUnlessAPatternAlsoMatchesNewTopics() {
         states.desired("m", "a", A, 4, 0, Desired.MIRRORING);
         refused(RefusalCode.SECOND_START, "'a' was already started in generation 4", 5, "a");
         refused(RefusalCode.SECOND_START, "'a' was already started", 5, "a", "b");
@@ -150,7 +150,7 @@ final class StartPlanTest {
         refused(RefusalCode.SECOND_START, "2 matching topics were already started: a,b", 5, ".*");
     }
 
-    /** Returns the topics that start by themselves once a request is granted. */
+    /** Returns the topics that start automatically once a request is granted. */
     private List<String> followed(long generation, String... includes) {
         StartRequest request =
                 new StartRequest(List.of(includes), List.of(), generation, false, false, 0, StartRequest.EARLIEST, 1);
@@ -162,7 +162,7 @@ final class StartPlanTest {
     }
 
     @Test
-    void aStartOfOneTopicStartsThatOneWhateverPatternsTheMirrorWasCreatedWith() {
+    void aStartOfOneTopicIgnoresThePatternsOfTheDefinition() {
         states.mirror("m", null, List.of(".*"), List.of());
         assertThat(followed(5, "typo-.*")).isEmpty();
         assertThat(followed(5, "a")).containsExactly("a");
@@ -175,7 +175,7 @@ final class StartPlanTest {
     }
 
     @Test
-    void aMirrorThatIsStoppedPromisesNobodyToWaitForTopics() {
+    void aStoppedMirrorDoesNotWaitForNewTopics() {
         states.desired("m", "a", A, 4, 1, Desired.STOPPED);
         refused(RefusalCode.NO_TOPIC, "no topic on the source matches [z.*]", 5, "z.*");
     }
@@ -188,7 +188,7 @@ final class StartPlanTest {
     }
 
     @Test
-    void whatAPredecessorBeganIsNotWrittenTwice() {
+    void desiredStatesOfAPredecessorAreNotWrittenTwice() {
         states.desired("m", "a", A, 5, 0, Desired.MIRRORING);
         states.desired("m", "b", B, 5, 1, Desired.STOPPED);
         StartPlan plan = plan(5, "a", "b");
@@ -211,7 +211,7 @@ final class StartPlanTest {
     }
 
     @Test
-    void anotherTopicOfTheNameOrMorePartitionsAtTheDestinationAreRefused() {
+    void aDestinationTopicWithAnotherIdOrMorePartitionsIsRejected() {
         there("a", OTHER, 2);
         refused(RefusalCode.EXISTS_AT_DESTINATION, "--topics a --replace-empty", 5, "a");
         there("a", A, 3);
@@ -221,7 +221,7 @@ final class StartPlanTest {
     }
 
     @Test
-    void epochsThatAreUnknownOrTooHighAreRefused() {
+    void epochsThatAreUnknownOrTooHighAreRejected() {
         source.topic("a", A, 3, -1);
         refused(RefusalCode.NO_LEADER_EPOCH, "reports no leader epoch", 5, "a");
         source.topic("a", A, (1 << 30) - 10);
@@ -229,7 +229,7 @@ final class StartPlanTest {
     }
 
     @Test
-    void theClusterOfTheFirstStartIsTheOnlyOne() {
+    void onlyTheSourceClusterOfTheFirstStartIsAccepted() {
         states.mirror("m", "first", List.of(), List.of());
         refused(RefusalCode.SOURCE_OTHER_CLUSTER, "reports cluster id source", 5, "a");
     }

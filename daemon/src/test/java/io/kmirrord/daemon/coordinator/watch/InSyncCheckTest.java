@@ -73,7 +73,7 @@ final class InSyncCheckTest {
     }
 
     @Test
-    void aStoppedTopicIsNotJudged() {
+    void aStoppedTopicIsNotChecked() {
         site.states.desired("m", TOPIC, ID, 7, 1, Desired.STOPPED);
 
         awaitFindings();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the lineage that a cluster records for those that mirror from it, against a source and a state topic in memory. */
+/** Tests the lineage that a cluster records for clusters that mirror from it, against a source and a state topic in memory. */
 final class LineageWatchTest {
     private static final UUID A = new UUID(1, 1);
     private static final Hop UP = new Hop("up", "cluster-b");
@@ -59,7 +59,7 @@ final class LineageWatchTest {
     }
 
     @Test
-    void whereTheSourceHasATopicFromIsWrittenAndFollowed() {
+    void theUpstreamMirrorsOfASourceTopicAreRecordedAndUpdated() {
         site.source.upstream("a", UP);
         awaitLineage(Map.of("a", List.of(UP)));
         site.source.upstream("a", UP, new Hop("further", "cluster-c"));

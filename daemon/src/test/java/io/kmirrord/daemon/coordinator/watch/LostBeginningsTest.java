@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A copy that lost its beginning is reported by name, one that retention shortened is not. */
+/** Tests that a mirror partition that lost its oldest records is reported by name, unless retention deleted them. */
 final class LostBeginningsTest {
     private static final UUID A = new UUID(1, 1);
     private static final TopicPartition LOST = new TopicPartition("a", 0);
@@ -67,7 +67,7 @@ final class LostBeginningsTest {
     }
 
     @Test
-    void aCopyThatLostItsBeginningIsReportedWithWhatCopiesItAnew() {
+    void aLostLogStartIsReportedWithTheCommandToReplicateFromScratch() {
         assertThat(Poll.until(Duration.ofSeconds(10), () -> !reported().isEmpty()))
                 .isTrue();
         assertThat(reported()).singleElement().satisfies(one -> {
@@ -126,7 +126,7 @@ final class LostBeginningsTest {
     }
 
     @Test
-    void aRepairedRetentionIsForgottenOnceTheSourceHasPassedWhatItDeleted() {
+    void aRepairedRetentionIsForgottenOnceTheSourceHasDeletedTheSameRecords() {
         site.states.configure("m", "source", Map.of("configs.sync.interval.ms", "100"), List.of("a"));
         site.source.admin().fakeConfigs().inherit("retention.bytes", "1000");
         site.configs.inherit("retention.bytes", "1000");
@@ -162,7 +162,7 @@ final class LostBeginningsTest {
     }
 
     @Test
-    void aCopyThatAnOperatorLetBeginLaterHasLostNothing() {
+    void aLaterStartThatTheOperatorChoseIsNotALoss() {
         site.topic.put(
                 new RecordKey.MirrorTopic("m", "a", 7, 1, "later"),
                 new RecordValue.MirrorTopic(

@@ -23,7 +23,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Partitions without an actor, how long that lasts, and where their leadership goes. */
+/** Tests the detection of partitions without an actor, the grace periods, and the choice of new leaders. */
 final class OwnerCheckTest {
     private static final UUID A = new UUID(1, 1);
     private static final NodeHealth LIVE = new NodeHealth(NodeHealth.Kind.LIVE, 0);
@@ -50,7 +50,7 @@ final class OwnerCheckTest {
     }
 
     @Test
-    void eachReasonIsTold() {
+    void eachReasonIsReported() {
         mirrored();
         assertThat(check(Map.of())).extracting(Unowned::reason).containsExactly(Reason.NOT_CREATED);
         assertThat(check(Map.of(), partition(0, 1))).extracting(Unowned::reason).containsExactly(Reason.NOT_TAKEN_UP);
@@ -76,7 +76,7 @@ final class OwnerCheckTest {
     }
 
     @Test
-    void whatIsStoppedOrDeletedNeedsNoActor() {
+    void stoppedAndDeletedTopicsNeedNoActor() {
         mirrored();
         states.state("m", "a", A, 0, 4, StateName.MIRRORING);
         assertThat(check(Map.of())).as("deleted at the destination").isEmpty();
@@ -115,7 +115,7 @@ final class OwnerCheckTest {
     }
 
     @Test
-    void whatPassesIsNotReportedAndWhatLastsIsWithin30Seconds() {
+    void onlyLastingProblemsAreReportedAndWithin30Seconds() {
         Unowned one = new Unowned("m", "a", 0, Reason.NOT_TAKEN_UP, "first");
         GracePeriods lasting = new GracePeriods();
         assertThat(lasting.take(List.of(one), seconds(0))).isEmpty();
@@ -134,7 +134,7 @@ final class OwnerCheckTest {
     }
 
     @Test
-    void leadershipGoesToTheFirstInSyncReplicaBesideALiveDaemonAndNowhereElse() {
+    void leadershipMovesOnlyToTheFirstInSyncReplicaWithALiveDaemon() {
         assertThat(LeaderMoves.successor(partition(0, 1), node -> true)).hasValue(3);
         assertThat(LeaderMoves.successor(partition(0, 1), node -> node == 2))
                 .as("not in sync")

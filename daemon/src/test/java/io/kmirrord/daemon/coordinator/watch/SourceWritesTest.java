@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A topic that was failed over is reported while clients write to it at the source. */
+/** A topic that was failed over is reported while clients write to it on the source. */
 final class SourceWritesTest {
     private static final Duration SOON = Duration.ofSeconds(10);
     private static final long COPIED = 100;
@@ -38,7 +38,7 @@ final class SourceWritesTest {
     void failedOver() {
         site.destination.nodes(Set.of(1), Set.of(1));
         site.states.mirror("m", "source", List.of("quiet", "wrong-time", "written"), List.of());
-        // All records of the others are older than the stop, or were copied.
+        // All records of the others are older than the stop, or were replicated.
         stopped("quiet", new UUID(1, 1), -1);
         stopped("wrong-time", new UUID(1, 2), COPIED - 1);
         stopped("written", new UUID(1, 3), COPIED);
@@ -74,7 +74,7 @@ final class SourceWritesTest {
     }
 
     @Test
-    void itIsReportedUntilTheSourceHasItFromHere() {
+    void writesAreReportedUntilTheSourceMirrorsTheTopicBack() {
         coordinate();
         assertThat(Poll.until(SOON, () -> !reported().isEmpty())).isTrue();
         assertThat(reported()).singleElement().satisfies(one -> {
@@ -114,9 +114,9 @@ final class SourceWritesTest {
         awaitQuiet("started again");
     }
 
-    /** Clients and the mirror may use one name, which leads to this cluster after a failover. */
+    /** Clients and the mirror may use the same bootstrap name, which points to this cluster after a failover. */
     @Test
-    void anotherClusterAtTheSourcesAddressIsNotJudged() {
+    void anotherClusterAtTheSourcesAddressIsNotChecked() {
         coordinate();
         assertThat(Poll.until(SOON, () -> !reported().isEmpty())).isTrue();
         site.source.admin().clusterId("here");

@@ -42,7 +42,7 @@ final class SwitchoverWatchTest {
     }
 
     @Test
-    void itIsReportedUntilTheReverseMirrorStartsAlsoAfterTheStop() {
+    void aHoldIsReportedUntilTheReverseMirrorStartsEvenAfterTheStop() {
         assertThat(reportedAfterACheck()).containsExactly("a SWITCHOVER_COMMITTED");
         site.states.desired("m", "a", A, 7, 1, Desired.STOPPED);
         assertThat(reportedAfterACheck()).containsExactly("a SWITCHOVER_COMMITTED");
@@ -51,7 +51,7 @@ final class SwitchoverWatchTest {
     }
 
     @Test
-    void withoutTheSourceItIsReportedUntilAFailover() {
+    void withoutTheSourceAHoldIsReportedUntilAFailover() {
         watch.run();
         site.source.fail(new IllegalStateException("no route"));
         assertThat(reportedAfterACheck()).containsExactly("a SWITCHOVER_COMMITTED");

@@ -59,7 +59,7 @@ final class HealthChecksTest {
     }
 
     @Test
-    void aSourceThatIsAwayIsANoteAndNoProblem() {
+    void anUnreachableSourceIsANoteAndNotAProblem() {
         Reading reading = new Reading(
                 new DaemonSnapshot(
                         List.of(
@@ -95,7 +95,7 @@ final class HealthChecksTest {
     }
 
     @Test
-    void aQueueThatStandsStillIsNamedAndGetsNoSecondEvent() throws InterruptedException {
+    void aStalledQueueIsNamedAndGetsNoSecondEvent() throws InterruptedException {
         CountDownLatch entered = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
         try (EventQueue moving = new EventQueue("q-moving");

@@ -65,7 +65,7 @@ final class MonitoringServerTest {
     }
 
     @Test
-    void metricsAreTextOfPrometheus() throws IOException, InterruptedException {
+    void metricsUseThePrometheusTextFormat() throws IOException, InterruptedException {
         HttpResponse<String> answer = send(to("/metrics").build());
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(answer.headers().firstValue("Content-Type")).hasValue("text/plain; version=0.0.4; charset=utf-8");
@@ -85,7 +85,7 @@ final class MonitoringServerTest {
     }
 
     @Test
-    void whatIsNotServedIsRefusedByName() throws IOException, InterruptedException {
+    void unsupportedRequestsAreRejectedByName() throws IOException, InterruptedException {
         HttpResponse<String> missing = send(to("/admin").build());
         assertThat(missing.statusCode()).isEqualTo(404);
         assertThat(missing.body()).contains("/admin was not found", "/metrics, /healthz, /readyz");
@@ -95,7 +95,7 @@ final class MonitoringServerTest {
     }
 
     @Test
-    void aBodyIsRefusedBeforeItIsSent() throws IOException {
+    void aBodyIsRejectedBeforeItIsSent() throws IOException {
         try (Socket socket = connect("GET /metrics HTTP/1.1\r\nHost: h\r\nContent-Length: 5000000000\r\n\r\n")) {
             String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
             assertThat(answer).startsWith("HTTP/1.1 413 ").endsWith("the request has a body; accepted: none\n");
@@ -110,7 +110,7 @@ final class MonitoringServerTest {
     }
 
     @Test
-    void headHasTheHeadersAlone() throws IOException, InterruptedException {
+    void aHeadRequestReturnsOnlyTheHeaders() throws IOException, InterruptedException {
         HttpResponse<String> answer = send(to("/metrics")
                 .method("HEAD", HttpRequest.BodyPublishers.noBody())
                 .build());
@@ -120,7 +120,7 @@ final class MonitoringServerTest {
     }
 
     @Test
-    void aPageThatFailsAnswers500AndTheNextOneIsServed() throws IOException, InterruptedException {
+    void aPageThatFailsReturns500AndTheNextOneIsServed() throws IOException, InterruptedException {
         server.close();
         server = new MonitoringServer(
                 listen,
@@ -137,7 +137,7 @@ final class MonitoringServerTest {
     }
 
     @Test
-    void clientsThatNeverFinishTheirRequestAreHungUpOn() throws IOException, InterruptedException {
+    void clientsThatNeverFinishTheirRequestAreDisconnected() throws IOException, InterruptedException {
         List<Socket> slow = new ArrayList<>();
         try {
             for (int i = 0; i < 8; i++) {
@@ -152,7 +152,7 @@ final class MonitoringServerTest {
     }
 
     @Test
-    void aTakenPortIsNamedWithWhatToDo() {
+    void aPortInUseIsReportedWithARemedy() {
         assertThatThrownBy(() -> new MonitoringServer(
                         listen,
                         new MonitoringPages(
@@ -173,7 +173,7 @@ final class MonitoringServerTest {
     }
 
     @Test
-    void itClosesInTimeWhileAPageIsAwaited() throws IOException, InterruptedException {
+    void theServerClosesInTimeWhileAPageIsAwaited() throws IOException, InterruptedException {
         server.close();
         CountDownLatch entered = new CountDownLatch(1);
         server = new MonitoringServer(
@@ -202,7 +202,7 @@ final class MonitoringServerTest {
             try {
                 released = release.await(30, TimeUnit.SECONDS);
             } catch (InterruptedException e) {
-                // A page that ignores being interrupted is the worst that can be closed.
+                // A page that ignores interrupts is the worst case for closing the server.
                 released = release.getCount() == 0;
             }
         }

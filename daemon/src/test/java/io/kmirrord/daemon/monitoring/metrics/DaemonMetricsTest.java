@@ -31,7 +31,7 @@ final class DaemonMetricsTest {
     }
 
     @Test
-    void everyFamilyIsExposedAsTheGoldenFileSays() throws IOException {
+    void everyFamilyIsExposedAsInTheGoldenFile() throws IOException {
         try (DaemonMetrics metrics = metrics(1_000)) {
             Samples.events(metrics);
             String exposed = metrics.scrape();
@@ -46,7 +46,7 @@ final class DaemonMetricsTest {
     }
 
     @Test
-    void theFamiliesAreThoseOfTheListWithTheirHelp() {
+    void theFamiliesAndTheirHelpTextsMatchTheList() {
         try (DaemonMetrics metrics = metrics(1_000)) {
             Samples.events(metrics);
             Map<String, String> listed = new TreeMap<>();
@@ -95,7 +95,7 @@ final class DaemonMetricsTest {
         }
         answer = CompletableFuture.completedFuture(Samples.with(rows));
         try (DaemonMetrics metrics = metrics(0)) {
-            // Neither STOPPING, STOPPED, PAUSING, PAUSED nor FAILED, which would be counted for ever.
+            // Neither STOPPING, STOPPED, PAUSING, PAUSED nor FAILED, which would be counted indefinitely.
             assertThat(metrics.scrape()).contains("kmirrord_mirror_lag_unknown_partitions{mirror=\"m\"} 5.0");
         }
     }
@@ -111,7 +111,7 @@ final class DaemonMetricsTest {
         }
     }
 
-    /** The averages of a daemon that does not move must not look fine (hazards.md#stuck-daemon). */
+    /** The averages of a stalled daemon must not look healthy (hazards.md#stuck-daemon). */
     @Test
     void aSilentEngineShowsTheOldStateWithItsAge() {
         try (DaemonMetrics metrics = metrics(1_000)) {
@@ -125,7 +125,7 @@ final class DaemonMetricsTest {
     }
 
     @Test
-    void anEngineThatNeverAnsweredIsNotHealthy() {
+    void anEngineThatNeverRespondedIsNotHealthy() {
         answer = new CompletableFuture<>();
         try (DaemonMetrics metrics = metrics(1_000)) {
             clock.advance(Duration.ofSeconds(9));
@@ -137,7 +137,7 @@ final class DaemonMetricsTest {
     }
 
     @Test
-    void theCountersOfAForgottenMirrorEndAndThoseOfOthersGoOn() {
+    void onlyTheCountersOfAForgottenMirrorAreRemoved() {
         try (DaemonMetrics metrics = metrics(1_000)) {
             metrics.appended("west", 10, 1, 1_000);
             metrics.appended("north", 20, 2, 1_000);

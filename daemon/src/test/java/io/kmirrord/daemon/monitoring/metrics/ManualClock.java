@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/** Stands still until it is moved. */
+/** A clock that advances only when a test advances it. */
 final class ManualClock implements Clock, LongSupplier {
     private final AtomicLong nanos = new AtomicLong();
 

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** The table of the guide is written by this test. */
+/** Generates the guide's table of metrics. */
 final class MetricsTableTest {
     private static final Path GUIDE = Path.of("..", "docs", "reference", "metrics.md");
     private static final String BEGIN =

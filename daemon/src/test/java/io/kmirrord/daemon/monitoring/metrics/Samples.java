@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** A daemon's state with something in every field. */
+/** A daemon's state with a value in every field. */
 final class Samples {
     private Samples() {}
 

@@ -24,7 +24,7 @@ final class SnapshotCacheTest {
     }
 
     @Test
-    void theEngineIsAskedOnceASecondAtMost() {
+    void theEngineIsQueriedAtMostOnceASecond() {
         answers.add(CompletableFuture.completedFuture(Samples.BUSY));
         answers.add(CompletableFuture.completedFuture(DaemonSnapshot.NONE));
         assertThat(cache.current().snapshot()).isEqualTo(Samples.BUSY);
@@ -36,7 +36,7 @@ final class SnapshotCacheTest {
     }
 
     @Test
-    void anUnansweredQuestionIsNotAskedAgainAndItsLateAnswerCounts() {
+    void aPendingRequestIsNotRepeatedAndItsLateResponseIsUsed() {
         CompletableFuture<DaemonSnapshot> late = new CompletableFuture<>();
         answers.add(late);
         assertThat(cache.current().snapshot()).isEqualTo(DaemonSnapshot.NONE);
@@ -49,7 +49,7 @@ final class SnapshotCacheTest {
     }
 
     @Test
-    void afterAFailureTheOldStateStandsAndTheNextCallAsksAgain() {
+    void afterAFailureTheOldStateIsKeptAndTheNextCallRetries() {
         answers.add(CompletableFuture.completedFuture(Samples.BUSY));
         answers.add(CompletableFuture.failedFuture(new IllegalStateException("a shard is closed")));
         answers.add(CompletableFuture.completedFuture(DaemonSnapshot.NONE));

@@ -37,7 +37,7 @@ final class ReporterTest {
         queue.close();
     }
 
-    /** Keeps what is written. */
+    /** Collects the written records. */
     private final class Writer implements ProgressWriter {
         @Override
         public void write(int nodeId, List<PartitionProgress> snapshot) {
@@ -48,7 +48,7 @@ final class ReporterTest {
         public void close() {}
     }
 
-    /** The daemon was restarted after its source had died: how much a failover loses is known from before. */
+    /** The daemon was restarted after its source had died. The loss of a failover is known from the earlier reports. */
     @Test
     void theLagOfADeadSourceOutlivesTheDaemon() throws Exception {
         long minuteAgo = System.currentTimeMillis() - 60_000;

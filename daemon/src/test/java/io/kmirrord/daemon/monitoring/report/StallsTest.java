@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 final class StallsTest {
     private final Stalls stalls = new Stalls();
 
-    /** A partition that is prepared and gets no answer. */
+    /** A partition that is preparing and gets no response. */
     private static ActorStatus preparing(int partition) {
         PartitionId id = new PartitionId("west", new UUID(1, 1), partition);
         Settings settings = new Settings(
@@ -48,7 +48,7 @@ final class StallsTest {
     }
 
     @Test
-    void thousandsOfPartitionsThatStandStillAreOneLineAMinute() {
+    void thousandsOfStalledPartitionsAreLoggedAsOneLineAMinute() {
         List<ActorStatus> all = preparing(0, 1_000);
         assertThat(stalls.check(all, 0)).isEmpty();
         assertThat(stalls.report(0)).isNull();
@@ -61,7 +61,7 @@ final class StallsTest {
     }
 
     @Test
-    void laterOnesWaitForTheNextMinute() {
+    void laterStallsWaitForTheNextMinute() {
         stalls.check(preparing(0, 1), 0);
         stalls.check(preparing(0, 3), 10_000);
         stalls.check(preparing(0, 3), 20_000);
@@ -72,7 +72,7 @@ final class StallsTest {
     }
 
     @Test
-    void aStandstillThatEndsBeforeItsReportIsNotReported() {
+    void aStallThatEndsBeforeItsReportIsNotReported() {
         stalls.check(preparing(0, 1), 0);
         stalls.check(preparing(0, 3), 10_000);
         stalls.check(preparing(0, 3), 20_000);

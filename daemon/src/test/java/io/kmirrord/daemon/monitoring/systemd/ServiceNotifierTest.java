@@ -60,7 +60,7 @@ final class ServiceNotifierTest {
     }
 
     @Test
-    void aProgramThatFailsOrIsMissingHarmsNothing() throws IOException {
+    void aProgramThatFailsOrIsMissingIsHarmless() throws IOException {
         Map<String, String> environment = Map.of("NOTIFY_SOCKET", "/nowhere");
         for (Path program : List.of(script("echo no >&2; exit 1"), folder.resolve("missing"))) {
             try (ServiceNotifier notifier = new ServiceNotifier(environment, 7, program)) {
@@ -90,7 +90,7 @@ final class ServiceNotifierTest {
         return file;
     }
 
-    /** With the real program, whose environment only a process of our own can set: hence the script around it. */
+    /** Uses the real program. Its environment can only be set by a parent process, hence the wrapper script. */
     @Nested
     final class OverASocket {
         private Path path;
@@ -123,7 +123,7 @@ final class ServiceNotifierTest {
         }
 
         @Test
-        void signsOfLifeEndWhenTheDaemonHasAProblem() throws IOException {
+        void watchdogNotificationsStopWhenTheDaemonHasAProblem() throws IOException {
             AtomicInteger checks = new AtomicInteger();
             AtomicInteger healthyChecks = new AtomicInteger(3);
             try (NotifySocket socket = new NotifySocket(path);
