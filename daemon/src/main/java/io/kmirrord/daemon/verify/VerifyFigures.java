@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Figures of comparisons for the metrics. Pure. */
+/** Computes the verification figures for the metrics. Pure. */
 public final class VerifyFigures {
     private VerifyFigures() {}
 
-    /** Returns those of the partitions that were compared in the life of their mirror topic. */
+    /** Returns the figures of the partitions that were verified in the current generation of their mirror topic. */
     public static Map<PartitionId, PartitionRow.Verified> of(
             StateView view, Collection<PartitionId> partitions, long nowMs) {
         Map<PartitionId, PartitionRow.Verified> figures = new HashMap<>();
@@ -32,7 +32,7 @@ public final class VerifyFigures {
         return figures;
     }
 
-    /** Returns what is recorded of a partition's comparisons, in any generation. */
+    /** Returns the verification record of a partition, from any generation. */
     static Optional<RecordValue.Verification> recorded(StateView view, PartitionId id) {
         return view.get(new RecordKey.Verification(id.mirror(), id.topicId(), id.partition()))
                 .map(RecordValue.Verification.class::cast);

@@ -29,12 +29,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what is to be compared by now. Pure. */
+/** Decides which partitions are due for verification. Pure. */
 final class VerifyPlan {
-    /** Until a pass that left something out is repeated, where passes begin by themselves. */
+    /** The delay before an incomplete pass is repeated, if passes start automatically. */
     private static final long REPEAT_MS = LongTimers.of(Duration.ofHours(1)).toMillis();
 
-    /** The same while a finding waits for the result. */
+    /** The shorter delay that applies while a finding waits for the result. */
     private static final long SUSPECT_REPEAT_MS =
             LongTimers.of(Duration.ofMinutes(5)).toMillis();
 
@@ -47,9 +47,9 @@ final class VerifyPlan {
     /**
      * A partition to compare.
      *
-     * @param pass to begin or to go on with
-     * @param leaderEpoch under which its daemon copies it
-     * @param before what is recorded of it in any generation, null for nothing
+     * @param pass the pass to start or continue
+     * @param leaderEpoch the leader epoch in which its daemon replicates it
+     * @param before its verification record from any generation, or null if there is none
      */
     record Due(
             MirrorPartition partition,
@@ -78,7 +78,7 @@ final class VerifyPlan {
                     .ended(nowMs);
         }
 
-        /** Returns the record that says how far the pass is. */
+        /** Returns the record that stores the progress of the pass. */
         StateRecord record(VerifyPass now, long nowMs) {
             boolean ended = now.endedMs() > 0;
             VerifyPass last = before == null ? null : before.last();
@@ -99,7 +99,7 @@ final class VerifyPlan {
         }
     }
 
-    /** Requests of a mirror and what its settings say. */
+    /** The verification requests and settings of a mirror. */
     private record Wanted(Map<DaemonRequest.VerifyRequest, TopicPatterns> requests, VerifySettings settings) {
         static Wanted of(StateView view, String mirror, long nowMs) {
             Map<DaemonRequest.VerifyRequest, TopicPatterns> requests = new HashMap<>();
@@ -108,7 +108,7 @@ final class VerifyPlan {
                     try {
                         requests.put(verify, TopicPatterns.parse(verify.topics()));
                     } catch (BadPatternException e) {
-                        // mirrorctl writes none: nobody waits for it.
+                        // mirrorctl never writes an invalid pattern, so no command waits for this request.
                     }
                 }
             });
@@ -146,8 +146,8 @@ final class VerifyPlan {
     }
 
     /**
-     * Returns whether a leadership has recorded the partition's state. A pass that started under an earlier record would take the new
-     * one for a change of the leader, and discard the keys that it has read.
+     * Returns whether the partition's state was recorded in this leader epoch or a later one. A pass that started under an earlier record
+     * would treat the new record as a leader change, and discard the keys that it has read.
      */
     static boolean isRecorded(StateView view, PartitionId id, int leaderEpoch) {
         return view.partition(id)
@@ -155,7 +155,9 @@ final class VerifyPlan {
                 .isPresent();
     }
 
-    /** Returns which of the partitions are to be compared, those last that could not be compared before, or were compared lately. */
+    /**
+     * Returns the partitions that are due for comparison. Those whose comparison failed before, or that were compared recently, come last.
+     */
     static List<Due> due(StateView view, Collection<MirrorPartition> copied, long nowMs) {
         return due(view, copied, Set.of(), nowMs);
     }
@@ -215,7 +217,7 @@ final class VerifyPlan {
         return tried ? null : VerifyPass.begin(state.id().generation(), Math.max(nowMs, excusedMs));
     }
 
-    /** A complete pass lacks only absent replicas, which block no move. Large partitions are not read continuously. */
+    /** A complete pass omits only absent replicas, which do not block a move. Large partitions are not read continuously. */
     private static long backoffMs(VerifyPass last) {
         boolean absentOnly = last.isComplete() && last.followUp();
         return Math.max(absentOnly ? REPEAT_MS : SUSPECT_REPEAT_MS, 4 * (last.endedMs() - last.sinceMs()));

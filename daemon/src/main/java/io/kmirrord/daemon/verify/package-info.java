@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Compares the replicas of mirror partitions with their source, batch by batch, while copying goes on.
+ * Compares the replicas of mirror partitions with their source, batch by batch, while replication continues.
  *
  * <p>Threads: reads block on kmirrord-verify. Plans and comparisons are pure.
  */

@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  *     must keep the value that it has
  */
 public record Activity(Role role, OptionalLong sinceMs) {
-    /** Of a mirror that does not exist on this cluster. */
+    /** The activity of a mirror that does not exist on this cluster. */
     public static final Activity NONE = new Activity(Role.NONE, OptionalLong.empty());
 
-    /** A partition that cannot open must not keep the clients of all others on a lost cluster for longer. */
+    /** The longest time for which a partition that cannot open keeps the clients of all other partitions on a lost cluster. */
     static final long OPENING_MS = 60_000;
 
     /** The role of this cluster for a mirror's topics. The names are public, in lower case. */
@@ -46,7 +46,7 @@ public record Activity(Role role, OptionalLong sinceMs) {
         NONE
     }
 
-    /** Judges a mirror's topics by the fences and holds that are in force, both by topic id. Pure. */
+    /** Derives the activity of a mirror's topics from the fences and holds in force, both keyed by topic id. Pure. */
     static Activity of(
             Collection<DesiredTopic> topics,
             Set<String> drilled,
@@ -72,8 +72,8 @@ public record Activity(Role role, OptionalLong sinceMs) {
         if (role == Role.ACTIVE || (role == Role.OPENING && partlyOpen && nowMs - sinceMs > OPENING_MS)) {
             return new Activity(role, OptionalLong.of(sinceMs));
         }
-        // Retired topics stay stopped, so a standby need not mirror all. Stopped topics never attract clients by their
-        // number.
+        // Retired topics stay stopped, so a standby need not mirror every topic. A majority of stopped topics never
+        // makes a cluster active.
         boolean standby = 2 * Collections.frequency(roles, Role.STANDBY) > roles.size();
         return new Activity(role, standby ? OptionalLong.of(0) : OptionalLong.empty());
     }
@@ -82,7 +82,7 @@ public record Activity(Role role, OptionalLong sinceMs) {
         boolean open = fence.phase() == Phase.STOPPED
                 && fence.exceptions().values().stream().allMatch(phase -> phase == Phase.STOPPED);
         if (!open) {
-            // Another mirror can have started the topic since.
+            // Another mirror may have started the topic since then.
             return fence.generation() > topic.generation() ? Role.STANDBY : Role.OPENING;
         }
         return hold == null || hold.step() == Hold.Step.RELEASED ? Role.ACTIVE : Role.CLOSED;

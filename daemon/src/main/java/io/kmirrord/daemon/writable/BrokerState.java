@@ -40,8 +40,8 @@ record BrokerState(Response.Description description, Map<UUID, Hold> holds, List
             return Optional.of(Cause.NOT_LEADER);
         }
         UUID topicId = log.partition().topicId();
-        // A stopped topic keeps its fence. The bridge leaves out one that it cannot read, and rejects the topic's
-        // writes.
+        // A stopped topic keeps its fence. The bridge omits a fence that it cannot read, and rejects writes to that
+        // topic.
         Fence fence = description.fences().get(topicId);
         if (fence == null || fence.phaseOf(log.partition().partition()) != Phase.STOPPED) {
             return Optional.of(Cause.FENCE);

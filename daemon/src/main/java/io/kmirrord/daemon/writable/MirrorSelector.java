@@ -26,7 +26,10 @@ public interface MirrorSelector {
                 .map(DesiredTopic::mirror);
     }
 
-    /** A pair with a prefix has the prefixed name. The plain one can be that of another application's topic on the other cluster. */
+    /**
+     * A mirror pair with a prefix is selected by the prefixed name. The unprefixed name may belong to another application's topic on the
+     * other cluster.
+     */
     private static Optional<DesiredTopic> withoutPrefix(StateView view, String topic) {
         return view.mirrors().stream()
                 .flatMap(mirror -> view

@@ -40,7 +40,7 @@ final class BatchComparisonTest {
         return BatchComparison.of(NODE, source, copy, 100, Long.MAX_VALUE, compacted);
     }
 
-    /** One line for each difference, and how far the comparison came. */
+    /** Returns one line for each difference, and the offset that the comparison reached. */
     private static List<String> differences(LogPart source, LogPart copy) {
         return lines(compare(source, copy, false));
     }
@@ -55,7 +55,7 @@ final class BatchComparisonTest {
     }
 
     @Test
-    void equalBatchesAreEqualAsFarAsBothAnswered() {
+    void equalBatchesAreComparedUpToTheEndOfTheShorterResponse() {
         assertThat(differences(part(ten(100), ten(110)), part(ten(100), ten(110))))
                 .containsExactly("to 120");
         assertThat(differences(part(ten(100), ten(110), ten(120)), part(ten(100))))
@@ -66,7 +66,7 @@ final class BatchComparisonTest {
     }
 
     @Test
-    void aFlippedBitInARecordIsFoundByTheChecksumAndTheRestIsComparedToo() {
+    void aFlippedBitInARecordIsFoundByTheChecksumAndComparisonContinues() {
         byte[] damaged = flipped(ten(110), HEADER_BYTES + 7);
         assertThat(differences(part(ten(100), ten(110), ten(120)), part(ten(100), damaged, ten(120))))
                 .containsExactly("110-119 damaged: the batch checksum does not match", "to 120");
@@ -83,7 +83,7 @@ final class BatchComparisonTest {
             BatchComparison.Result result =
                     compare(part(ten(100), ten(110), ten(120)), part(ten(100), damaged, ten(120)), false);
             if (result.next() == 110) {
-                // What is no batch ends an answer, and begins the next one.
+                // A malformed batch ends the response, and is the start of the next one.
                 assertThat(result.differences()).isEmpty();
                 result = BatchComparison.of(
                         NODE, part(ten(110), ten(120)), part(damaged, ten(120)), 110, Long.MAX_VALUE, false);
@@ -96,7 +96,7 @@ final class BatchComparisonTest {
     }
 
     @Test
-    void aBatchThatNamesOtherOffsetsIsNotTakenForOneOfThoseBehindIt() {
+    void aBatchWithWrongOffsetsIsNotMistakenForALaterBatch() {
         byte[] jumped = ten(110);
         ByteBuffer.wrap(jumped).putLong(0, 366);
         assertThat(lines(BatchComparison.of(
@@ -106,7 +106,7 @@ final class BatchComparisonTest {
     }
 
     @Test
-    void theLeaderEpochIsInNoChecksumAndComparedAllTheSame() {
+    void theLeaderEpochIsComparedAlthoughTheChecksumDoesNotCoverIt() {
         byte[] other = flipped(ten(110), LEADER_EPOCH_AT + 3);
         assertThat(differences(part(ten(100), ten(110)), part(ten(100), other)))
                 .containsExactly("110-119 leader epoch 2, on the source 3", "to 120");
@@ -116,7 +116,7 @@ final class BatchComparisonTest {
     }
 
     @Test
-    void aRecordThatWasChangedTogetherWithTheChecksumIsNamed() {
+    void aRecordChangedTogetherWithItsChecksumIsReported() {
         byte[] bytes = ten(110);
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
         byte[] value = withChecksum(flipped(bytes, text.indexOf("value", text.indexOf("k113"))));
@@ -128,7 +128,7 @@ final class BatchComparisonTest {
     }
 
     @Test
-    void aMissingBatchIsNamedWhereverItLies() {
+    void aMissingBatchIsReportedAtAnyPosition() {
         LogPart source = part(ten(100), ten(110), ten(120));
         assertThat(differences(source, part(ten(110), ten(120)))).containsExactly("100-109 missing", "to 130");
         assertThat(differences(source, part(ten(100), ten(120)))).containsExactly("110-119 missing", "to 130");
@@ -145,20 +145,20 @@ final class BatchComparisonTest {
     }
 
     @Test
-    void aBatchThatTheSourceDoesNotHaveIsNamed() {
+    void aBatchThatTheSourceDoesNotHaveIsReported() {
         LogPart copy = part(ten(100), ten(110), ten(120));
         assertThat(differences(part(ten(100), ten(120)), copy)).containsExactly("110-119 not on the source", "to 130");
         assertThat(differences(part(ten(110), ten(120)), copy)).containsExactly("100-109 not on the source", "to 130");
     }
 
     @Test
-    void otherBoundariesAreADifferenceAndWhatFollowsIsReadAgain() {
+    void differentBatchBoundariesAreReportedAndTheRestIsReadAgain() {
         assertThat(differences(part(ten(100), batch(110, 124), ten(125)), part(ten(100), ten(110), batch(120, 124))))
                 .containsExactly("110-124 a batch with offsets 110 to 119, on the source 110 to 124", "to 125");
     }
 
     @Test
-    void whatBelowAnOffsetIsComparedAlreadyAndWhatFromAnotherOnIsNotYet() {
+    void batchesOutsideTheOffsetRangeAreNotCompared() {
         LogPart source = part(ten(90), ten(100), ten(110));
         LogPart copy = part(flipped(ten(90), LEADER_EPOCH_AT), ten(100), flipped(ten(110), LEADER_EPOCH_AT));
         assertThat(lines(BatchComparison.of(NODE, source, copy, 100, 110, false)))
@@ -166,7 +166,7 @@ final class BatchComparisonTest {
     }
 
     @Test
-    void compactionExcusesRecordsThatOneSideLacksAndCountsThem() {
+    void recordsMissingOnOneSideOfACompactedLogAreToleratedAndCounted() {
         LogPart source = part(ten(100), ten(110), ten(120));
         assertThat(compare(source, part(ten(100), ten(120)), true))
                 .isEqualTo(new BatchComparison.Result(130, List.of(), 10));
@@ -181,14 +181,14 @@ final class BatchComparisonTest {
     }
 
     @Test
-    void compactionExcusesNoDamage() {
+    void corruptionIsReportedInACompactedLogToo() {
         byte[] damaged = flipped(batch(100, 109, 104), HEADER_BYTES + 7);
         assertThat(lines(compare(part(ten(100), ten(110)), part(damaged, ten(110)), true)))
                 .containsExactly("100-109 damaged: the batch checksum does not match", "to 110");
     }
 
     @Test
-    void aLogThatItsBrokerCannotReadIsADifferenceBatchByBatch() {
+    void anUnreadableLogIsReportedAsADifferenceForEachBatch() {
         LogPart unread = new LogPart(ByteBuffer.allocate(0), 0, HIGH_WATERMARK, "damaged: CORRUPT_MESSAGE");
         assertThat(differences(part(ten(100), ten(110)), unread))
                 .containsExactly("100-109 damaged: CORRUPT_MESSAGE", "to 110");

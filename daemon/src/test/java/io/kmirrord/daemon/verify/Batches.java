@@ -11,14 +11,14 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/** Makes batches for tests. */
+/** Creates record batches for tests. */
 final class Batches {
     static final long HIGH_WATERMARK = 1_000;
     private static final int LEADER_EPOCH = 3;
 
     private Batches() {}
 
-    /** A batch as a broker has it: some of its records may have been removed by the cleaner, its offsets stay. */
+    /** Returns a batch as a broker stores it: the log cleaner may have removed some records, but the offset range is unchanged. */
     static byte[] batch(int first, int last, Integer... removed) {
         MemoryRecordsBuilder builder = MemoryRecords.builder(
                 ByteBuffer.allocate(1 << 10),
@@ -48,7 +48,7 @@ final class Batches {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Ten records from an offset on. */
+    /** Returns a batch of ten records that starts at the given offset. */
     static byte[] ten(int from) {
         return batch(from, from + 9);
     }

@@ -123,7 +123,7 @@ final class KeyComparisonTest implements PartitionRun.Host {
 
     @ParameterizedTest
     @CsvSource({"_ +a, +a +a", "_ _ +h, +a -a +h", "+a -a +h, _ _ +h", "+a _ _ +h, +a t+a abort +h"})
-    void compactionIsNoDifference(String source, String replica) throws InterruptedException {
+    void compactionIsNotADifference(String source, String replica) throws InterruptedException {
         assertThat(verify(source, replica)).matches(pass -> pass.isEqual() && pass.excused() > 0);
     }
 

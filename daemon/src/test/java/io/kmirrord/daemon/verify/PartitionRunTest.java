@@ -24,7 +24,7 @@ final class PartitionRunTest implements PartitionRun.Host {
     private static final int BATCHES = 10;
     private static final VerifyPass BEGUN = VerifyPass.begin(1, 5);
 
-    /** A log of batches of ten records, of which one answer holds two. */
+    /** A log with batches of ten records. Each response contains two batches. */
     private static final class Log implements ReplicaReader {
         private final NavigableMap<Long, byte[]> batches = new TreeMap<>();
         private long start;
@@ -130,7 +130,7 @@ final class PartitionRunTest implements PartitionRun.Host {
     }
 
     @Test
-    void itBeginsWhereTheLastOfAllLogsBeginsOnceEveryReplicaHasTheEnd() throws InterruptedException {
+    void aPassStartsAtTheHighestLogStartOnceEveryReplicaHasReachedTheEnd() throws InterruptedException {
         source.start = 20;
         follower.start = 35;
         leader.highWatermark = 80;
@@ -156,7 +156,7 @@ final class PartitionRunTest implements PartitionRun.Host {
     }
 
     @Test
-    void eachReplicaIsToldByItself() throws InterruptedException {
+    void eachReplicaIsReportedSeparately() throws InterruptedException {
         leader.batches.remove(50L);
         follower.batches.remove(20L);
         follower.batches.remove(30L);
@@ -165,7 +165,7 @@ final class PartitionRunTest implements PartitionRun.Host {
     }
 
     @Test
-    void whatPassesIsNoDifference() throws InterruptedException {
+    void aTransientDifferenceIsNotReported() throws InterruptedException {
         byte[] batch = follower.batches.remove(20L);
         whilePausing.add(() -> follower.batches.put(20L, batch));
         assertThat(run(BEGUN).differing()).isZero();
@@ -185,21 +185,21 @@ final class PartitionRunTest implements PartitionRun.Host {
     }
 
     @Test
-    void whatRetentionRemovedMeanwhileIsLeftToTheNextRun() {
+    void recordsDeletedByRetentionDuringARunAreLeftToTheNextRun() {
         leader.batches.remove(10L);
         whilePausing.add(() -> source.start = 50);
         assertThatThrownBy(() -> run(BEGUN)).hasMessageContaining("out of range");
     }
 
     @Test
-    void aPartitionThatIsNotCopiedHereAnyMoreIsLeft() throws InterruptedException {
+    void aPartitionThatIsNoLongerReplicatedLocallyIsAbandoned() throws InterruptedException {
         copied = false;
         leader.batches.remove(10L);
         assertThat(runOnce(BEGUN)).isNull();
     }
 
     @Test
-    void aCopyThatIsAnotherLogIsNotReadToItsEnd() throws InterruptedException {
+    void aReplicaWithAnUnrelatedLogIsNotReadToItsEnd() throws InterruptedException {
         VerifyPass pass = run(BEGUN.within(0, 100).advanced(0, 0, 0, many()));
         assertThat(pass.problem()).isEmpty();
         leader.batches.remove(10L);

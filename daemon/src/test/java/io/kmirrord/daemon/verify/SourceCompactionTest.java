@@ -22,7 +22,7 @@ final class SourceCompactionTest {
     }
 
     @Test
-    void compactionThatStartsDuringARoundIsNoDifference() throws InterruptedException {
+    void compactionThatStartsDuringARoundIsNotADifference() throws InterruptedException {
         assertThat(compaction.isPossible("log")).isFalse();
         source.set("log", "cleanup.policy", "compact");
         assertThat(compaction.confirmed("log").configs()).matches(configs -> configs.isCompacted());

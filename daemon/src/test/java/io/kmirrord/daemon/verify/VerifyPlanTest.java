@@ -91,7 +91,7 @@ final class VerifyPlanTest {
     }
 
     @Test
-    void nothingIsComparedUnlessSomebodyWantsIt() {
+    void nothingIsComparedUnlessRequested() {
         assertThat(mirror().due()).isEmpty();
         assertThat(VerifyPlan.isAnythingWanted(view, NOW)).isFalse();
         request(100, "other", "pay.*");
@@ -100,7 +100,7 @@ final class VerifyPlanTest {
     }
 
     @Test
-    void aRequestIsDoneOnceAndTheNewestOneCounts() {
+    void aRequestIsServedOnceAndTheNewestOneWins() {
         mirror().request(100).request(200, "ord.*");
         assertThat(due())
                 .containsExactly(
@@ -111,7 +111,7 @@ final class VerifyPlanTest {
     }
 
     @Test
-    void aPassGoesOnWhereItWasForAsLongAsItIsWanted() {
+    void aPassResumesFromItsPositionWhileItIsStillRequested() {
         mirror().request(100);
         VerifyPass half = only().within(0, 50).advanced(20, 1_000, 0, List.of());
         record(half);
@@ -121,7 +121,7 @@ final class VerifyPlanTest {
     }
 
     @Test
-    void whatWasComparedBeforeTheTopicWasStartedAnewDoesNotCount() {
+    void aPassFromAnEarlierGenerationDoesNotCount() {
         mirror().request(100);
         record(only().within(0, 50).ended(NOW));
         state(StateName.MIRRORING, GENERATION + 1);
@@ -140,7 +140,7 @@ final class VerifyPlanTest {
     }
 
     @Test
-    void anExcuseIsVerifiedAutomaticallyUntilALaterPassHasComparedTheKeys() {
+    void toleratedCompactionIsVerifiedAutomaticallyUntilAPassHasComparedTheKeys() {
         memory = memory.withContinuity(new Continuity(null, NOW - DAY, 40));
         mirror();
         assertThat(VerifyPlan.isAnythingWanted(view, NOW)).isTrue();
@@ -197,7 +197,7 @@ final class VerifyPlanTest {
     }
 
     @Test
-    void onlyCopiesThatFollowTheirSourceAreCompared() {
+    void onlyPartitionsThatFollowTheirSourceAreCompared() {
         mirror().request(100);
         assertThat(state(StateName.PAUSED, GENERATION).due()).hasSize(1);
         for (StateName state : List.of(StateName.PREPARING, StateName.FAILED, StateName.STOPPED)) {
@@ -206,7 +206,7 @@ final class VerifyPlanTest {
     }
 
     @Test
-    void aNewLeadershipWaitsForItsOwnRecord() {
+    void aNewLeaderWaitsForItsOwnStateRecord() {
         assertThat(VerifyPlan.isRecorded(view, PARTITION.id(), 0)).isFalse();
         mirror();
         for (StateName state : List.of(StateName.MIRRORING, StateName.PAUSED)) {
@@ -221,7 +221,7 @@ final class VerifyPlanTest {
     }
 
     @Test
-    void passesBeginByThemselvesWhenTheLastOneIsOldEnough() {
+    void passesStartAutomaticallyWhenTheLastOneIsOldEnough() {
         mirror("verify.interval", "7d", "verify.bytes.per.second", "5000");
         assertThat(due())
                 .containsExactly(

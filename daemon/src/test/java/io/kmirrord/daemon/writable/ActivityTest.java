@@ -63,14 +63,14 @@ final class ActivityTest {
     }
 
     @Test
-    void oneTopicMovesNoClientInEitherDirection() {
+    void aSingleTopicMovesNoClientInEitherDirection() {
         topic("a", Desired.STOPPED, Phase.STOPPED);
         topic("b", Desired.PAUSED, Phase.MIRRORING);
         expect(LATE_MS, Role.MIXED, OptionalLong.empty());
     }
 
     @Test
-    void anIncompleteFailoverGetsTheClientsLateAndOnlyIfSomethingIsOpen() {
+    void anIncompleteFailoverMovesClientsAfterADelayAndOnlyIfAPartitionIsOpen() {
         topic("offline", Desired.STOPPED, Phase.STOPPING);
         expect(LATE_MS, Role.OPENING, OptionalLong.empty());
         topic("a", Desired.STOPPED, Phase.STOPPED);
