@@ -18,7 +18,7 @@ final class Backoff {
         this.baseNs = minNs;
     }
 
-    /** Returns the next delay: the base, which doubles each time, and up to half of it on top. */
+    /** Returns the next delay: a base that doubles with each call, plus up to 50% of jitter. */
     long nextNs() {
         long delay = baseNs + (long) (baseNs / 2.0 * jitter.nextDouble());
         baseNs = Math.min(maxNs, baseNs * 2);

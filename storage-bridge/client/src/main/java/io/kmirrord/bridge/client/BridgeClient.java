@@ -6,17 +6,16 @@ import io.kmirrord.bridge.wire.Response;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One connection to the bridge of the local broker or controller. Thread-safe; no method blocks but {@link #close}.
- * Requests are written in the order of the calls and are not awaited before the next is written; those with the same
- * {@link Request#orderedBy} are carried out in that order, the others in any. Above 4,000 unanswered requests, further
- * ones wait in the client.
+ * A connection to the bridge of the local broker or controller. Thread-safe; only {@link #close} blocks. Requests are pipelined in call
+ * order. Requests with the same {@link Request#orderedBy} are executed in that order, and others in any order. Above 4,000 in-flight
+ * requests, further requests are queued in the client.
  *
- * <p>The connection is made anew for ever, with back-off, until {@link #close}. A request in flight when the
- * connection breaks fails with {@link java.io.IOException}; whether it was carried out is not known. A request handed in
- * while there is no connection fails at once.
+ * <p>The client reconnects indefinitely, with backoff, until {@link #close}. A request that is in flight when the connection breaks fails
+ * with {@link java.io.IOException}, and may or may not have been executed. A request submitted while there is no connection fails
+ * immediately.
  *
- * <p>Futures complete and listeners are called on the client's only thread: what they run must not block, and must not
- * wait for another future of the same client.
+ * <p>Futures complete and listeners are called on the client's single thread. Callbacks must not block, and must not wait for another
+ * future of the same client.
  */
 public interface BridgeClient extends AutoCloseable {
 
@@ -26,17 +25,17 @@ public interface BridgeClient extends AutoCloseable {
     }
 
     /**
-     * Sends a request. The records of an APPEND are written from the buffer that it holds, without a copy; position and
-     * limit of that buffer are not moved.
+     * Sends a request. The records of an APPEND are written directly from its buffer, without a copy; the buffer's position and limit do
+     * not change.
      *
-     * @param answer the form of answer that the request's Javadoc names
-     * @param onReleased called exactly once, on the client's thread or on the calling one, when the client will not
-     *     touch the buffers of the request any more: written whole, or failed. Until then they must not be changed or
-     *     freed. Always before the future completes; usually long before, as it does not wait for the answer
-     * @return completes with the answer, or exceptionally with {@link io.kmirrord.bridge.wire.BridgeException} (refused
-     *     by the bridge; or here with OVERLOADED if too many bytes are in flight, FRAME_TOO_LARGE, or the reason for
-     *     which the bridge refuses to talk) or {@link java.io.IOException} (not connected, connection lost, no answer in
-     *     time). Cancelling it has no effect on the request
+     * @param answer the response type that the request's Javadoc names
+     * @param onReleased called exactly once, on the client's thread or the calling thread, when the client no longer uses the request's
+     *     buffers, because the request was fully written or has failed. Until then, the buffers must not be changed or freed. It always
+     *     runs before the future completes, and usually long before, because it does not wait for the response
+     * @return completes with the response, or exceptionally with {@link io.kmirrord.bridge.wire.BridgeException} (rejected by the bridge;
+     *     or by the client with OVERLOADED if too many bytes are in flight, FRAME_TOO_LARGE, or the reason why the bridge rejected the
+     *     connection) or {@link java.io.IOException} (not connected, connection lost, or timed out). Cancelling the future has no effect on
+     *     the request
      */
     <R extends Response> CompletableFuture<R> send(Request request, Class<R> answer, Runnable onReleased);
 
@@ -51,24 +50,24 @@ public interface BridgeClient extends AutoCloseable {
     }
 
     /**
-     * Follows leadership: the listener gets a snapshot after each (re)connect, then changes, on the client's thread, and
-     * {@link WatchListener#onDisconnected} when the connection is lost. Changes that the client does not read in time
-     * arrive merged into one.
+     * Subscribes to leadership changes. On the client's thread, the listener receives a snapshot after each (re)connect, then the changes,
+     * and {@link WatchListener#onDisconnected} when the connection is lost. Changes that the client does not read in time are merged into
+     * one update.
      *
-     * @throws IllegalStateException at the second call: a client has one listener
+     * @throws IllegalStateException on a second call, because a client has only one listener
      */
     void watch(WatchListener listener);
 
     /**
-     * Returns a future of the answer to HELLO on the present connection, or on the next if there is none; fails with
+     * Returns a future of the HELLO response on the current connection, or on the next one if there is none; fails with
      * {@link java.io.IOException} at {@link #close}.
      */
     CompletableFuture<Response.Hello> hello();
 
-    /** Returns the bytes of frames handed in and not answered, at most {@link ClientConfig#maxInFlightBytes}. */
+    /** Returns the total size of the submitted frames that have no response yet, at most {@link ClientConfig#maxInFlightBytes}. */
     long inFlightBytes();
 
-    /** Fails everything in flight with {@link java.io.IOException} and ends the thread. Returns within 1 s. */
+    /** Fails all in-flight requests with {@link java.io.IOException} and ends the thread. Returns within 1 s. */
     @Override
     void close();
 

@@ -3,13 +3,13 @@ package io.kmirrord.bridge.client;
 
 import java.util.Random;
 
-/** Makes clients. Stateless. */
+/** Creates bridge clients. Stateless. */
 public final class BridgeClients {
     private BridgeClients() {}
 
     /**
-     * Starts a client on one daemon thread of its own and returns at once; {@link BridgeClient#hello} completes when it
-     * is connected. A bridge that is not there (yet) is no error: the client goes on trying until it is closed.
+     * Starts a client on its own daemon thread and returns immediately; {@link BridgeClient#hello} completes when it is connected. An
+     * unreachable bridge is not an error: the client retries until it is closed.
      */
     public static BridgeClient connect(ClientConfig config) {
         ClientLoop loop = new ClientLoop(config, new Backoff(config.minBackoff(), config.maxBackoff(), new Random()));

@@ -5,17 +5,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Settings of a client. Immutable.
+ * The settings of a client. Immutable.
  *
- * @param socketPath of the bridge
+ * @param socketPath the bridge's socket
  * @param name shown in the broker's audit log; the process id is added
- * @param maxFrameBytes largest frame either way, as the bridge's {@code max.frame.bytes}; larger requests are refused
+ * @param maxFrameBytes the largest frame in either direction, like the bridge's {@code max.frame.bytes}; larger requests are rejected
  *     before they are sent
- * @param maxInFlightBytes sum of the frames sent and not answered; one request alone may be larger
- * @param requestTimeout from the call of {@code send} to the answer; AWAIT and RESTART_AT get their own on top. It does
- *     not run for a partition that the bridge is truncating
- * @param minBackoff before the first attempt to connect again; doubled for each one that fails
- * @param maxBackoff upper bound of the doubling; up to half as much again is added at random
+ * @param maxInFlightBytes the limit on the total size of frames that await a response; a single request may exceed it
+ * @param requestTimeout from the call of {@code send} to the response; AWAIT and RESTART_AT add their own timeout to it. It is suspended
+ *     for a partition that the bridge is truncating
+ * @param minBackoff the delay before the first reconnect attempt; doubled after each failed attempt
+ * @param maxBackoff the upper bound of the doubled delay; up to 50% of random jitter is added
  */
 public record ClientConfig(
         Path socketPath,

@@ -63,7 +63,7 @@ final class ClientConnection {
     private long watchAtNs;
     private boolean watchRefusalLogged;
     private long lastId = HELLO_ID;
-    /** 0 before the answer to HELLO. */
+    /** 0 until the HELLO response arrives. */
     private int version;
 
     private ClientConnection(ClientConfig config, ClientLoop loop, SocketChannel channel, SelectionKey key) {
@@ -78,7 +78,7 @@ final class ClientConnection {
         writer.add(Frames.encode(WireVersion.OF_HELLO, HELLO_ID, hello), () -> {});
     }
 
-    /** Connects; a local socket does so at once or fails. */
+    /** Opens a connection. A Unix socket either connects immediately or fails. */
     static ClientConnection open(ClientConfig config, Selector selector, ClientLoop loop) throws IOException {
         SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
         try {
@@ -140,7 +140,7 @@ final class ClientConnection {
         }
     }
 
-    /** The connection is as good as before: the watch is requested again later. */
+    /** The connection remains usable, and the watch is requested again later. */
     private void onWatchRefused(Response.Refused refused) {
         watchId = 0;
         watchAtNs = System.nanoTime() + config.maxBackoff().toNanos();
@@ -183,7 +183,7 @@ final class ClientConnection {
         }
     }
 
-    /** Reads frames. An unreadable one is a fault of the connection; a BridgeException is a refusal that the bridge sent. */
+    /** Reads frames. An unreadable frame is a connection failure; a BridgeException is a rejection that the bridge sent. */
     private FrameReader.Outcome readSome() throws IOException {
         try {
             return reader.read(channel);
@@ -207,7 +207,7 @@ final class ClientConnection {
         }
         PendingRequest<?> request = pending.get(id);
         if (request == null) {
-            return; // its time was up before
+            return; // the request has already timed out
         }
         if (!request.isReleased()) {
             throw new IOException("the bridge responded to a request before it was fully sent");

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** The thread of a client: connects, for ever; between two connections every request fails at once. */
+/** The I/O thread of a client. It reconnects indefinitely; while it is disconnected, every request fails immediately. */
 final class ClientLoop implements Runnable {
     private static final System.Logger LOG = System.getLogger(ClientLoop.class.getName());
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -24,7 +24,7 @@ final class ClientLoop implements Runnable {
     private final Object lock = new Object();
     /** Guarded by lock. */
     private final Queue<Runnable> inbox = new ArrayDeque<>();
-    /** Guarded by lock: no more entries come once it is set. */
+    /** Guarded by lock. Once it is set, no more entries are added. */
     private boolean stopped;
 
     private volatile @Nullable Selector selector;
@@ -40,7 +40,7 @@ final class ClientLoop implements Runnable {
         this.backoff = backoff;
     }
 
-    /** Hands a step to the thread; false once the client is closed. From any thread. */
+    /** Submits a task to the client's thread; returns false once the client is closed. Callable from any thread. */
     boolean execute(Runnable step) {
         synchronized (lock) {
             if (stopped) {
@@ -55,7 +55,7 @@ final class ClientLoop implements Runnable {
         return true;
     }
 
-    /** Keeps the thread from taking steps until all are handed in. From any thread. */
+    /** Prevents the client's thread from running tasks until all of them are submitted. Callable from any thread. */
     void together(Runnable calls) {
         synchronized (lock) {
             calls.run();
@@ -93,7 +93,7 @@ final class ClientLoop implements Runnable {
                 opened.select(Math.max(1, TimeUnit.NANOSECONDS.toMillis(TICK_NS)));
                 running = turn(opened);
             } catch (Throwable e) {
-                // Also for lack of memory: a dead thread would leave every future open for ever.
+                // Includes running out of memory: if the thread died, no future would ever complete.
                 LOG.log(System.Logger.Level.ERROR, "the bridge client thread failed; continuing", e);
                 lost(new IOException("the client failed: " + e, e));
                 LockSupport.parkNanos(TICK_NS);
@@ -143,7 +143,7 @@ final class ClientLoop implements Runnable {
         }
     }
 
-    /** The bridge answered HELLO. */
+    /** Handles the bridge's HELLO response. */
     void onHello(Response.Hello answer) {
         backoff.reset();
         lossLogged = false;

@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** A request that was handed in and not answered. Confined to the client's thread once it was handed in. */
+/** A submitted request that has no response yet. Confined to the client's thread after submission. */
 final class PendingRequest<R extends Response> {
     private static final System.Logger LOG = System.getLogger(PendingRequest.class.getName());
 
@@ -22,10 +22,10 @@ final class PendingRequest<R extends Response> {
     private boolean released;
 
     /**
-     * Makes an entry.
+     * Creates a pending request.
      *
-     * @param onReleased the caller's, run once when its buffers are free again, before the future completes
-     * @param onCompleted run once after the request is answered or failed, before the future completes
+     * @param onReleased the caller's callback, run once when its buffers are free again, before the future completes
+     * @param onCompleted run once after the request has received a response or failed, before the future completes
      */
     PendingRequest(
             Request request,
@@ -42,7 +42,7 @@ final class PendingRequest<R extends Response> {
         this.onCompleted = onCompleted;
     }
 
-    /** Returns whether the request needs the lock of one of some partitions. */
+    /** Returns whether the request needs the lock of any of the given partitions. */
     boolean concerns(Set<TopicIdPartition> partitions) {
         if (request instanceof Request.Describe describe) {
             return !Collections.disjoint(partitions, describe.partitions());

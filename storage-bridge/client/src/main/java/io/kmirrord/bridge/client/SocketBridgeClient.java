@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The calling side of a client: admits requests and hands them to the {@link ClientLoop}. Thread-safe. */
 final class SocketBridgeClient implements BridgeClient {
-    /** Room for header and fields of an APPEND: mirror names are short. */
+    /** Space for the header and fields of an APPEND; mirror names are short. */
     private static final long FIELDS_BYTES = 1024;
 
     private final ClientConfig config;

@@ -16,7 +16,7 @@ public final class FileFormatException extends IOException {
         this.remedy = remedy;
     }
 
-    /** Returns what is wrong with the file. */
+    /** Returns the problem with the file. */
     public String reason() {
         return reason;
     }

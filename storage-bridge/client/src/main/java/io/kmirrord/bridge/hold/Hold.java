@@ -22,7 +22,7 @@ public record Hold(long attempt, Step step, long expiresMs, String mirror, Strin
     /** The holds of a switchover are written as one batch of the metadata log, with the {@link MovedList}. */
     public static final int MAX_TOPICS = 8_000;
 
-    /** Stands for a value that cannot be read, because the destination may be writable. */
+    /** Represents a value that cannot be read. It counts as committed, because the destination may be writable. */
     public static final Hold UNREADABLE = new Hold(0, Step.COMMITTED, 0, "", "");
 
     private static final String VERSION = "v1";

@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The clients that a cluster sends away after a switchover: principals, and listener names, which contain no colon. A cluster
- * has one such list, stored beside its holds as URL-encoded names that commas separate. Stateless.
+ * The clients that a cluster redirects after a switchover: principals, and listener names, which contain no colon. A cluster has one such
+ * list, stored beside its holds as comma-separated, URL-encoded names. Stateless.
  */
 public final class MovedList {
     public static final String CONFIG_KEY = "kmirrord.moved";

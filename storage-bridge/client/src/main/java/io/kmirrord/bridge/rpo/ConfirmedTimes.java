@@ -33,7 +33,7 @@ public record ConfirmedTimes(List<Entry> entries) {
     /** The partitions that one leader reported together. */
     public record Entry(Stamp stamp, Set<Integer> partitions) {}
 
-    /** Reads a stored value. What cannot be read is left out, so that its partitions inherit nothing. */
+    /** Parses a stored value. Unreadable entries are omitted, so that their partitions inherit no time. */
     public static ConfirmedTimes stored(@Nullable String text) {
         if (text == null || !text.startsWith("v1;")) {
             return new ConfirmedTimes(List.of());

@@ -10,7 +10,7 @@ package io.kmirrord.bridge.rpo;
 public record Exposure(long ageMs, long waitingMs) {
     public static final Exposure NONE = new Exposure(-1, -1);
 
-    /** Of a leader that has released its limit automatically. Daemons of 0.3.0 read it as {@link #NONE}. */
+    /** The exposure of a leader that has released its limit automatically. Daemons of 0.3.0 read it as {@link #NONE}. */
     public static final Exposure RELEASED = new Exposure(-1, -2);
 
     /** Every election closes a partition briefly, which is not worth an alert. */
@@ -26,7 +26,7 @@ public record Exposure(long ageMs, long waitingMs) {
         return waitingMs == RELEASED.waitingMs;
     }
 
-    /** Returns what it becomes if nothing is confirmed for a time. */
+    /** Returns the exposure after the given time passes without a confirmation. */
     public Exposure after(long ms) {
         return new Exposure(ageMs < 0 ? -1 : ageMs + ms, waitingMs < 0 ? waitingMs : waitingMs + ms);
     }

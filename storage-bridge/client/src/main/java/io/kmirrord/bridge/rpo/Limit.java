@@ -36,7 +36,7 @@ public record Limit(
 
     public static final int MAX_TEXT = 6_000;
 
-    /** Stands for a value that cannot be read. It rejects writes, because a destination may rely on it. */
+    /** Represents a value that cannot be read. It rejects writes, because a destination may rely on it. */
     public static final Limit UNREADABLE = new Limit(0, Step.ENFORCED, LOWEST_MS, "unknown", "", List.of());
 
     /** The steps of an attempt, in order. The names are stored. */
@@ -117,7 +117,7 @@ public record Limit(
         return maxMs == 0 || (maxMs >= LOWEST_MS && maxMs <= HIGHEST_MS);
     }
 
-    /** Returns for how long a leader appends without a confirmation. At limit 0, it does not acknowledge those records. */
+    /** Returns how long a leader appends without a confirmation. At limit 0, it does not acknowledge those records. */
     public static long windowMs(long maxMs) {
         return Math.max(maxMs, LOWEST_MS);
     }

@@ -8,10 +8,10 @@ import java.util.function.BiConsumer;
 
 /**
  * Collects tasks while work is in progress that may add more, so that they run together. The tasks are due when the last
- * {@linkplain #hold hold} ends, and after {@link #MAX_DELAY} at the latest. Thread-safe; never calls out under its lock.
+ * {@linkplain #hold hold} ends, and after {@link #MAX_DELAY} at the latest. Thread-safe; never invokes a callback while holding its lock.
  */
 public final class Coalescer {
-    /** Bounds the time that one slow partition or broker costs the others. */
+    /** Bounds the time by which one slow partition or broker delays the others. */
     public static final Duration MAX_DELAY = Duration.ofMillis(5);
 
     private final BiConsumer<Runnable, Duration> timer;

@@ -3,7 +3,9 @@ package io.kmirrord.bridge.timers;
 
 import java.time.Duration;
 
-/** Timers of minutes or more that have no setting. The accelerated year shortens them, so that each fires many times. Thread-safe. */
+/**
+ * Timers of minutes or more that have no setting. The test that simulates a year shortens them, so that each fires many times. Thread-safe.
+ */
 public final class LongTimers {
     /** The system property with the longest timer, in milliseconds. For tests only. */
     public static final String PROPERTY = "kmirrord.test.longest.timer.ms";

@@ -43,7 +43,7 @@ public record Obstacle(Kind kind, String reason, long createdMs) {
     }
 
     /**
-     * Completes the result with what only the caller knows. A broker has only the records' timestamps, which can be much older.
+     * Completes the result with a time that only the caller knows. A broker has only the records' timestamps, which can be much older.
      *
      * @param contactMs a wall-clock time at which none of the records to truncate had been written; 0 or less if none is known
      */

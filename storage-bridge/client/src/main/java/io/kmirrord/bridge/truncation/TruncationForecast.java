@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The brokers' prediction for the truncations of a start or failback, in the words of a plan. Immutable.
+ * The brokers' prediction for the truncations of a start or failback, as a plan displays it. Immutable.
  *
  * @param obstacles by partition, such as {@code orders-3}
  */

@@ -5,17 +5,17 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** The one buffer that a frame's body is read into, and that its record data stays in. */
+/** The buffer that a frame's body is read into. The record data stays in this buffer. */
 public final class BodyBuffer {
     private final ByteBuffer buffer;
     private final Runnable onRelease;
     private final AtomicBoolean released = new AtomicBoolean();
 
     /**
-     * Makes a body.
+     * Creates a body buffer.
      *
-     * @param buffer position 0, limit = length of the body requested
-     * @param onRelease takes the memory back; called once, on the releasing thread
+     * @param buffer with position 0, and the requested body length as its limit
+     * @param onRelease reclaims the memory; called once, on the releasing thread
      */
     public BodyBuffer(ByteBuffer buffer, Runnable onRelease) {
         this.buffer = buffer;
@@ -26,27 +26,27 @@ public final class BodyBuffer {
         return buffer;
     }
 
-    /** Gives the memory back; the buffer must not be touched any more. From any thread, once; again is a no-op. */
+    /** Releases the memory, after which the buffer must not be used. Callable from any thread; further calls are no-ops. */
     public void release() {
         if (released.compareAndSet(false, true)) {
             onRelease.run();
         }
     }
 
-    /** Source of bodies. */
+    /** An allocator of body buffers. */
     @FunctionalInterface
     public interface Source {
 
         /**
-         * Returns a buffer, or null if there is no memory for it now: the frame then waits unread in the socket.
+         * Returns a buffer, or null if no memory is available now. In that case, the frame stays unread in the socket.
          *
-         * @param bytes 0 or more, checked against the largest frame before
+         * @param bytes 0 or more, already checked against the maximum frame size
          */
         @Nullable
         BodyBuffer take(int bytes);
     }
 
-    /** Returns a body on the heap, which the garbage collector takes back. */
+    /** Returns a heap buffer, which the garbage collector reclaims. */
     public static BodyBuffer onHeap(int bytes) {
         return new BodyBuffer(ByteBuffer.allocate(bytes), () -> {});
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.wire;
 
-/** A refusal of the bridge: thrown inside the bridge by the operation, and at the daemon by the client. Immutable. */
+/** A rejection by the bridge. The operation throws it inside the bridge, and the client throws it in the daemon. Immutable. */
 public final class BridgeException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -9,10 +9,10 @@ public final class BridgeException extends Exception {
     private final long value;
 
     /**
-     * Makes a refusal.
+     * Creates a rejection.
      *
-     * @param value the number that the code's Javadoc speaks of, else -1
-     * @param message names the bad value, the accepted ones and what to do
+     * @param value the number that the code's Javadoc describes, otherwise -1
+     * @param message states the invalid value, the accepted values and the remedy
      */
     public BridgeException(ErrorCode code, long value, String message) {
         super(message);

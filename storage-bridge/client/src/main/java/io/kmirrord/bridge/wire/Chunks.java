@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 
 /**
- * Bounds what one call of a channel sees of a heap buffer: the JDK copies it through a direct buffer of the same size,
+ * Limits how much of a heap buffer is passed to one channel call. The JDK copies a heap buffer through a direct buffer of the same size,
  * which it then keeps for the life of the thread. Direct buffers are passed whole. Stateless.
  */
 final class Chunks {
@@ -24,7 +24,7 @@ final class Chunks {
         return count;
     }
 
-    /** Returns a view of what one write may see. */
+    /** Returns a view of the bytes to pass to one write. */
     static ByteBuffer view(ByteBuffer source) {
         ByteBuffer view = source.duplicate();
         if (!view.isDirect() && view.remaining() > HEAP_CHUNK_BYTES) {

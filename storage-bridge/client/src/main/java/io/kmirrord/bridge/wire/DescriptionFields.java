@@ -2,7 +2,7 @@
 package io.kmirrord.bridge.wire;
 
 /**
- * Forms of the values inside DESCRIPTION, ABORTED and WATCH_UPDATE. Stateless.
+ * The wire formats of the values inside DESCRIPTION, ABORTED and WATCH_UPDATE. Stateless.
  *
  * <pre>
  * local replica          partition, text topic, bool leader, int32 leader epoch, int32 partition count

@@ -5,10 +5,10 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A frame ready for one gathering write: header and fields, then the records where they lie. The positions of both
- * buffers move while it is written; the payload is a duplicate, so the position of the caller's buffer does not.
+ * A frame that is ready for one gathering write: the header and fields, then the records in their original buffer. The positions of both
+ * buffers advance during the write; the payload is a duplicate, so the caller's buffer keeps its position.
  *
- * @param head header and all fields
+ * @param head the header and all fields
  * @param payload record batches, not copied; null if the message has none
  */
 public record EncodedFrame(ByteBuffer head, @Nullable ByteBuffer payload) {

@@ -2,8 +2,8 @@
 package io.kmirrord.bridge.wire;
 
 /**
- * Every way in which the bridge refuses. The numbers are the wire form and never change their meaning.
- * The {@link Remedy} says what the caller does about it.
+ * The errors with which the bridge rejects a request. The numbers are sent on the wire and never change their meaning. The {@link Remedy}
+ * says how the caller should react.
  */
 public enum ErrorCode {
     UNSUPPORTED_BROKER(1, Remedy.GIVE_UP),
@@ -18,11 +18,11 @@ public enum ErrorCode {
     FENCE_MISMATCH(10, Remedy.GIVE_UP),
     FOREIGN_WRITE(11, Remedy.GIVE_UP),
     TOKEN_DEAD(12, Remedy.BEGIN_AGAIN),
-    /** The value is the log end offset that the leader has. */
+    /** The value is the leader's log end offset. */
     OFFSET_MISMATCH(13, Remedy.BEGIN_AGAIN),
     /** A batch epoch is not below the leader epoch of the destination. The value is the highest batch epoch. */
     EPOCH_TOO_HIGH(14, Remedy.RAISE_EPOCH),
-    /** A batch epoch is below the newest of the log. The value is that newest epoch. */
+    /** A batch epoch is below the latest epoch of the log. The value is that latest epoch. */
     EPOCH_FALLING(15, Remedy.GIVE_UP),
     CORRUPT(16, Remedy.RETRY),
     /** A batch is larger than a segment. The value is the segment size in bytes. */
@@ -32,19 +32,19 @@ public enum ErrorCode {
     STORAGE_ERROR(19, Remedy.RETRY),
     NOT_BATCH_BOUNDARY(20, Remedy.GIVE_UP),
     REPLICA_NOT_IN_SYNC(21, Remedy.RETRY),
-    /** An AlterReplicaLogDirs of this partition is under way. */
+    /** An AlterReplicaLogDirs of this partition is in progress. */
     MOVING(22, Remedy.RETRY),
     /**
-     * The cut must be done as RESTART_AT (hazards.md#cut-without-an-epoch) or the partition copied in full
+     * The truncation must be done as RESTART_AT (hazards.md#cut-without-an-epoch) or the partition replicated from scratch
      * (hazards.md#cut-after-compaction); the message says which.
      */
     CUT_NOT_ALLOWED(23, Remedy.GIVE_UP),
-    /** A cut awaits its barrier: appends are held. */
+    /** A truncation is waiting for its barrier, and appends are blocked. */
     BARRIER_PENDING(24, Remedy.RETRY),
     TIMEOUT(25, Remedy.RETRY),
     ABOVE_HIGH_WATERMARK(26, Remedy.RETRY),
     NOT_ENOUGH_REPLICAS(27, Remedy.RETRY),
-    /** The message names the active controller where it is known. The value is its node id or -1. */
+    /** The message names the active controller if it is known. The value is its node id or -1. */
     NOT_CONTROLLER(28, Remedy.REFRESH),
     NOT_MONOTONIC(29, Remedy.GIVE_UP),
     EXISTS(30, Remedy.GIVE_UP),
@@ -53,9 +53,9 @@ public enum ErrorCode {
     UNSUPPORTED_METADATA_VERSION(33, Remedy.GIVE_UP),
     OVERLOADED(34, Remedy.RETRY),
     OLD_MESSAGE_FORMAT(35, Remedy.GIVE_UP),
-    /** Something the bridge did not foresee; the broker's log holds the stack trace. */
+    /** An unexpected error; the broker's log contains the stack trace. */
     INTERNAL(36, Remedy.RETRY),
-    /** The topic has not as many partitions as the caller believes. The value is their number. */
+    /** The topic's partition count differs from the one that the caller expects. The value is the actual count. */
     PARTITION_COUNT(37, Remedy.REFRESH),
     /** A stop epoch is not above every leader epoch of the topic. The value is the highest of them. */
     STOP_EPOCH_TOO_LOW(38, Remedy.REFRESH),
@@ -70,15 +70,15 @@ public enum ErrorCode {
 
     /** Reactions of a caller to an error. */
     public enum Remedy {
-        /** Ask the same again after a back-off. */
+        /** Retry the same request after a backoff. */
         RETRY,
-        /** Leadership or assignment moved: look it up again. */
+        /** The leadership or assignment has changed; look it up again. */
         REFRESH,
-        /** Call BEGIN again and go on at the offset that it returns. */
+        /** Call BEGIN again and continue at the offset that it returns. */
         BEGIN_AGAIN,
-        /** ENSURE_EPOCH at the active controller, then BEGIN again. */
+        /** Send ENSURE_EPOCH to the active controller, then call BEGIN again. */
         RAISE_EPOCH,
-        /** Nothing that the caller repeats will help: report it. */
+        /** Retrying will not help; report the error. */
         GIVE_UP
     }
 

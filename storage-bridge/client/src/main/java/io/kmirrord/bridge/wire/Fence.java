@@ -8,19 +8,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The fence of one mirror topic, as the metadata log holds it: value of the dynamic config
- * {@code kmirrord.fence.<topicId>} of the BROKER resource {@value #RESOURCE_NAME}. Immutable.
+ * The fence of one mirror topic, as the metadata log holds it: value of the dynamic config {@code kmirrord.fence.<topicId>} of the BROKER
+ * resource {@value #RESOURCE_NAME}. Immutable.
  *
- * <p>Text form: {@code v1;<mirror>;<generation>;<phase>;<stop epoch>;<partition>=<phase>,...}. Where more than
- * 1,500 partitions would have to be named: {@code v2}, and as the last field the phases of all partitions from 0 on, 2 bits
- * each (0 PREPARING to 3 STOPPED, lowest bits first), in Base64. Kafka accepts no value above 32,767 characters, enough for
- * 98,000 partitions in this form.
+ * <p>Text form: {@code v1;<mirror>;<generation>;<phase>;<stop epoch>;<partition>=<phase>,...}. If more than 1,500 partitions would have to
+ * be named: {@code v2}, and as the last field the phases of all partitions starting at 0, 2 bits each (0 PREPARING to 3 STOPPED, lowest
+ * bits first), in Base64. Kafka accepts no value above 32,767 characters, enough for 98,000 partitions in this form.
  *
  * @param mirror name of the mirror that owns the topic
- * @param generation life of the mirror topic, 1 or more
+ * @param generation generation of the mirror topic, 1 or more
  * @param phase phase of every partition that {@code exceptions} does not name
- * @param stopEpoch first leader epoch of the block that the stop raised to, or -1 before a stop
- * @param exceptions partitions in another phase than {@code phase}
+ * @param stopEpoch first leader epoch of the block to which the stop raised the epochs, or -1 before a stop
+ * @param exceptions partitions whose phase differs from {@code phase}
  */
 public record Fence(String mirror, long generation, Phase phase, int stopEpoch, SortedMap<Integer, Phase> exceptions) {
     /** A node id that no broker may have: brokers ignore its configuration, and the Admin client cannot reach it. */

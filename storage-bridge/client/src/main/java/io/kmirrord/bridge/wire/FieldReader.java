@@ -12,8 +12,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the fields of one body, checking every length against what is there before anything is allocated. Confined to
- * one thread.
+ * Reads the fields of one body, checking every length against the remaining bytes before anything is allocated. Confined to one thread.
  *
  * <pre>
  * int8, int16, int32, int64   big-endian
@@ -133,7 +132,7 @@ final class FieldReader {
         }
     }
 
-    /** Every element takes at least one byte: a count above the bytes left is a lie. */
+    /** Every element takes at least one byte, so a count above the remaining bytes is invalid. */
     private int count(String field) throws BridgeException {
         int count = int32(field);
         if (count < 0 || count > body.remaining()) {

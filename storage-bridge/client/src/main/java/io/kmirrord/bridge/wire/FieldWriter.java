@@ -13,10 +13,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes the fields of one body, big-endian. {@link FieldReader} is its inverse and pictures the forms. Confined to
- * one thread.
- */
+/** Writes the fields of one body, big-endian. {@link FieldReader} is its inverse and documents the formats. Confined to one thread. */
 final class FieldWriter {
     private final int version;
     private byte[] bytes = new byte[256];
@@ -56,7 +53,7 @@ final class FieldWriter {
         int64(value.getLeastSignificantBits());
     }
 
-    /** Writes a text. Throws IllegalArgumentException where it is not valid UTF-16, as it could not be read back. */
+    /** Writes a string. Throws IllegalArgumentException if it is not valid UTF-16, because it could not be read back. */
     void text(String value) {
         try {
             ByteBuffer encoded = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(value));

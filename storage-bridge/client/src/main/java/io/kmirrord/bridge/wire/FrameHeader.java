@@ -4,7 +4,7 @@ package io.kmirrord.bridge.wire;
 import java.nio.ByteBuffer;
 
 /**
- * The fixed front of every frame, big-endian. Immutable.
+ * The fixed-size header of every frame, big-endian. Immutable.
  *
  * <pre>
  * byte 0        4         5       6      8                16
@@ -14,14 +14,14 @@ import java.nio.ByteBuffer;
  *      +--------+---------+-------+------+----------------+----------------------+
  * </pre>
  *
- * <p>{@code length} counts what follows it: 12 for an empty body. Bit 0 of {@code flags} is set in answers, the others
- * are zero. {@code type} is a number of {@link RequestTypes} or {@link ResponseTypes}. The correlation id is chosen by
- * the client and is 1 or more; every answer carries that of its request; 0 is a refusal of the whole connection.
+ * <p>{@code length} counts the bytes that follow it: 12 for an empty body. Bit 0 of {@code flags} is set in responses; the other bits are
+ * zero. {@code type} is a number of {@link RequestTypes} or {@link ResponseTypes}. The correlation id is chosen by the client and is 1 or
+ * more; every response carries the id of its request; 0 marks a rejection of the whole connection.
  *
  * @param bodyBytes length of the body, 0 or more
  */
 public record FrameHeader(int bodyBytes, int version, boolean answer, int type, long correlationId) {
-    /** Bytes of the header, the length field included. */
+    /** The size of the header in bytes, including the length field. */
     public static final int BYTES = 16;
 
     static final int CORRELATION_ID_AT = 8;
@@ -39,11 +39,11 @@ public record FrameHeader(int bodyBytes, int version, boolean answer, int type, 
     }
 
     /**
-     * Reads {@value #BYTES} bytes from the position on. Nothing is allocated by the length found.
+     * Reads {@value #BYTES} bytes from the buffer's position. Does not allocate memory based on the length field.
      *
      * @param maxFrameBytes largest accepted frame, header included
-     * @throws BridgeException {@link ErrorCode#FRAME_TOO_LARGE} or {@link ErrorCode#MALFORMED}: where the next frame
-     *     begins is not known, so the connection must be closed
+     * @throws BridgeException {@link ErrorCode#FRAME_TOO_LARGE} or {@link ErrorCode#MALFORMED}: the start of the next frame is unknown, so
+     *     the connection must be closed
      */
     public static FrameHeader read(ByteBuffer source, int maxFrameBytes) throws BridgeException {
         int length = source.getInt();

@@ -7,8 +7,8 @@ import java.nio.channels.ReadableByteChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads frames off a non-blocking channel: the header first, then the body straight into the one buffer that
- * {@link BodyBuffer.Source} gives. Confined to one thread.
+ * Reads frames from a non-blocking channel: first the header, then the body directly into a buffer from {@link BodyBuffer.Source}. Confined
+ * to one thread.
  */
 public final class FrameReader {
     /** Result of {@link #read}. */
@@ -17,9 +17,9 @@ public final class FrameReader {
         FRAME,
         /** The channel is empty for now. */
         EMPTY,
-        /** The source has no memory for the body now: call again when it has. */
+        /** No memory is available for the body; call again when there is. */
         NO_MEMORY,
-        /** The peer closed; {@link #midFrame} says whether inside a frame. */
+        /** The peer closed the connection; {@link #midFrame} says whether that happened in the middle of a frame. */
         END
     }
 
@@ -33,7 +33,7 @@ public final class FrameReader {
     private @Nullable BodyBuffer body;
 
     /**
-     * Makes a reader.
+     * Creates a reader.
      *
      * @param maxFrameBytes largest accepted frame, header included
      */
@@ -43,9 +43,9 @@ public final class FrameReader {
     }
 
     /**
-     * Reads on until one of the outcomes.
+     * Reads until one of the outcomes occurs.
      *
-     * @throws BridgeException the header is not acceptable; the stream is lost, close the connection
+     * @throws BridgeException if the header is invalid; the stream is then unusable, and the connection must be closed
      */
     public Outcome read(ReadableByteChannel channel) throws IOException, BridgeException {
         if (header == null) {
@@ -72,7 +72,7 @@ public final class FrameReader {
         return Outcome.FRAME;
     }
 
-    /** Returns the frame that {@link #read} completed, and makes ready for the next. */
+    /** Returns the frame that {@link #read} completed, and prepares for the next one. */
     public Frame takeFrame() {
         if (header == null || body == null) {
             throw new IllegalStateException("no frame is complete");
@@ -84,12 +84,12 @@ public final class FrameReader {
         return frame;
     }
 
-    /** Returns whether part of a frame has arrived and part of it has not. */
+    /** Returns whether a frame has been partially received. */
     public boolean midFrame() {
         return headerBytes.position() > 0;
     }
 
-    /** Gives back the memory of a frame that will not be completed. */
+    /** Releases the memory of a frame that will not be completed. */
     public void abandon() {
         if (body != null) {
             body.release();

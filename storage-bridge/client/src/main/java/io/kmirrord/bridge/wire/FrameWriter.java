@@ -10,8 +10,8 @@ import java.util.Deque;
 import java.util.Iterator;
 
 /**
- * Frames waiting to be written to a non-blocking channel, in order, by gathering writes over as many of them as fit.
- * Confined to one thread.
+ * A queue of frames to write to a non-blocking channel in order. Each gathering write includes as many frames as fit. Confined to one
+ * thread.
  */
 public final class FrameWriter {
     private static final int MAX_BUFFERS_PER_WRITE = 16;
@@ -25,8 +25,7 @@ public final class FrameWriter {
     /**
      * Adds a frame.
      *
-     * @param onReleased called once when the buffers of the frame will not be touched any more: after the write, or in
-     *     {@link #abandon}
+     * @param onReleased called once when the buffers of the frame are no longer used: after the write, or in {@link #abandon}
      */
     public void add(EncodedFrame frame, Runnable onReleased) {
         queue.add(new Entry(frame, onReleased));
@@ -43,9 +42,9 @@ public final class FrameWriter {
     }
 
     /**
-     * Takes out the frame of a request of which no byte is written.
+     * Removes the frame of a request if none of its bytes has been written.
      *
-     * @return false if it is not here, or begun: then only closing the connection frees its buffers
+     * @return false if the frame is not queued or is partially written; only closing the connection then frees its buffers
      */
     public boolean remove(long correlationId) {
         boolean begun = headStarted;
@@ -65,7 +64,7 @@ public final class FrameWriter {
     }
 
     /**
-     * Writes until all is written or the channel is full.
+     * Writes until all frames are written or the channel is full.
      *
      * @return bytes written by this call, 0 or more
      */

@@ -18,14 +18,14 @@ public final class Frames {
     /**
      * Encodes a request. Records are not copied.
      *
-     * @throws IllegalArgumentException if a text holds half a surrogate pair
-     * @throws ArithmeticException if the frame would be larger than an int32 can say
+     * @throws IllegalArgumentException if a string contains an unpaired surrogate
+     * @throws ArithmeticException if the frame length would overflow an int32
      */
     public static EncodedFrame encode(int version, long correlationId, Request request) {
         return encode(version, false, correlationId, request);
     }
 
-    /** Encodes an answer; as {@link #encode(int, long, Request)}. */
+    /** Encodes a response; as {@link #encode(int, long, Request)}. */
     public static EncodedFrame encode(int version, long correlationId, Response response) {
         return encode(version, true, correlationId, response);
     }
@@ -44,8 +44,8 @@ public final class Frames {
      * Decodes the body of a request. Record data of the result is a slice of {@code body}.
      *
      * @param body from position to limit; neither is moved
-     * @throws BridgeException {@link ErrorCode#UNSUPPORTED_VERSION}, {@link ErrorCode#INVALID_REQUEST} (unknown type)
-     *     or {@link ErrorCode#MALFORMED}; the frame as such was whole, so the connection may stay
+     * @throws BridgeException {@link ErrorCode#UNSUPPORTED_VERSION}, {@link ErrorCode#INVALID_REQUEST} (unknown type) or
+     *     {@link ErrorCode#MALFORMED}; the frame itself was complete, so the connection can stay open
      */
     public static Request decodeRequest(FrameHeader header, ByteBuffer body) throws BridgeException {
         if (header.answer()) {
@@ -61,7 +61,7 @@ public final class Frames {
         return type != null && type.form() == Request.Append.class;
     }
 
-    /** Decodes the body of an answer; as {@link #decodeRequest}. */
+    /** Decodes the body of a response; as {@link #decodeRequest}. */
     public static Response decodeResponse(FrameHeader header, ByteBuffer body) throws BridgeException {
         if (!header.answer()) {
             throw new BridgeException(
@@ -76,7 +76,7 @@ public final class Frames {
         return type == null ? request.getClass().getSimpleName() : type.name();
     }
 
-    /** Returns whether a refusal says that the bridge, of an earlier release, does not know a request. */
+    /** Returns whether a rejection means that the bridge is from an earlier release and does not know the request. */
     public static boolean isUnknown(Request request, BridgeException refusal) {
         MessageType<?> type = BY_FORM.get(request.getClass());
         return refusal.code() == ErrorCode.INVALID_REQUEST && type != null && refusal.value() == type.number();
@@ -104,7 +104,8 @@ public final class Frames {
             in.end();
             return message;
         } catch (IllegalArgumentException e) {
-            // Records check their own values: a zero topic id, an empty mirror name.
+            // The record constructors validate their values, and reject a zero topic id or an empty mirror name, for
+            // example.
             throw new BridgeException(ErrorCode.MALFORMED, "malformed " + type.name() + ": " + e.getMessage());
         }
     }

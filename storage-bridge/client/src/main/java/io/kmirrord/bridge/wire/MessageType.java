@@ -2,10 +2,10 @@
 package io.kmirrord.bridge.wire;
 
 /**
- * One row of the table of messages: both directions of one form stand side by side. Immutable.
+ * One row of the message table, which keeps a message's encoder and decoder side by side. Immutable.
  *
- * @param number the {@code type} field of the frame; never given to another message
- * @param name as logs and errors print it, such as APPEND
+ * @param number the {@code type} field of the frame; never reused for another message
+ * @param name the name in logs and errors, such as APPEND
  */
 record MessageType<T>(int number, String name, Class<T> form, Writer<T> writer, Reader<T> reader) {
 

@@ -2,11 +2,11 @@
 package io.kmirrord.bridge.wire;
 
 /**
- * Identifies the mirror and generation of an operation that changes something. The bridge refuses unless the topic is
- * fenced for exactly this mirror and generation (hazards.md#unmirrored-topics). Immutable.
+ * Identifies the mirror and generation of an operation that changes something. The bridge rejects the operation unless the topic is fenced
+ * for exactly this mirror and generation (hazards.md#unmirrored-topics). Immutable.
  *
  * @param mirror name of the mirror, not empty
- * @param generation life of the mirror topic from start to stop, 1 or more; grows for ever
+ * @param generation one period of mirroring the topic, from start to stop; 1 or more, and always increasing
  */
 public record MirrorRef(String mirror, long generation) {
 

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.wire;
 
-/** Phase of a fence. The order of the constants is the order of a generation's life; a phase never moves backwards. */
+/** The phase of a fence. A generation passes through the constants in order; a phase never moves backwards. */
 public enum Phase {
-    /** Before the cut: clients refused (POLICY_VIOLATION), transaction markers appended. */
+    /** Before the truncation: client writes are rejected (POLICY_VIOLATION), and transaction markers are appended. */
     PREPARING,
-    /** Clients refused (POLICY_VIOLATION), transaction markers swallowed. */
+    /** Client writes are rejected (POLICY_VIOLATION), and transaction markers are silently dropped. */
     MIRRORING,
     /**
-     * Clients refused with NOT_ENOUGH_REPLICAS, which producers retry unseen (hazards.md#producers-during-a-stop);
-     * markers swallowed.
+     * Client writes are rejected with NOT_ENOUGH_REPLICAS, which producers retry transparently (hazards.md#producers-during-a-stop);
+     * markers are silently dropped.
      */
     STOPPING,
     /**
-     * Open: clients write; producers of the mirrored part are forgotten on each leadership
+     * Open: clients can write. The producer state of the mirrored records is discarded on each leader change
      * (hazards.md#mirrored-producer-state).
      */
     STOPPED

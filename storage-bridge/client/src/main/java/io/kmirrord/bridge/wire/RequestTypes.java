@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The table of requests, numbers 1 to 63: fields in the order of the record's components, but for payloads, which come
- * last. Forms of the fields: {@link FieldReader}, {@link ValueFields}. Stateless.
+ * The table of requests, numbers 1 to 63: fields in the order of the record's components, except for payloads, which come last. Field
+ * formats: {@link FieldReader}, {@link ValueFields}. Stateless.
  *
  * <pre>
  *  1 HELLO                 int32 min version, int32 max version, text client

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Answer of the bridge, one record per form. Immutable, but for the buffer of {@link Records}. */
+/** A response from the bridge, with one record type per kind of response. Immutable, except for the buffer of {@link Records}. */
 public sealed interface Response {
 
     /** Role of the node: one or both. */
@@ -23,10 +23,10 @@ public sealed interface Response {
     /**
      * Identity and state of the node.
      *
-     * @param adapter broker line whose adapter linked, such as {@code 4.4}; null if none did
+     * @param adapter Kafka version whose adapter linked, such as {@code 4.4}; null if none did
      * @param linkProblems every missing member, empty when linked
      * @param fenceWanted the metadata holds at least one fence
-     * @param fenceInstalled the hooks are woven in and the view follows the metadata log
+     * @param fenceInstalled the hooks are installed and the view follows the metadata log
      */
     record Hello(
             int version,
@@ -51,11 +51,11 @@ public sealed interface Response {
             TopicIdPartition partition, String topicName, boolean leader, int leaderEpoch, int partitionCount) {}
 
     /**
-     * One step of the stream of {@link Request.Watch}.
+     * One update in the stream of {@link Request.Watch}.
      *
-     * @param snapshot true: {@code changed} is all that the node holds, forget the rest
-     * @param metadataOffset offset of the metadata log up to which this holds
-     * @param controllerEpoch claim epoch of the active controller if this node is it, else -1
+     * @param snapshot if true, {@code changed} lists all of the node's replicas and replaces the earlier state
+     * @param metadataOffset offset of the metadata log that this update reflects
+     * @param controllerEpoch claim epoch of the active controller if this node is the active controller, otherwise -1
      */
     record WatchUpdate(
             boolean snapshot,
@@ -72,7 +72,7 @@ public sealed interface Response {
      * A replica as its leader sees it.
      *
      * @param logEndOffset -1 if not known
-     * @param lastFetchTimeMs wall clock of the leader; 0 if it never fetched; the leader itself: now
+     * @param lastFetchTimeMs wall clock of the leader; 0 if it never fetched; the current time for the leader itself
      */
     record ReplicaState(int nodeId, long logEndOffset, long lastFetchTimeMs, boolean inSync) {}
 
@@ -80,12 +80,12 @@ public sealed interface Response {
     record OpenTransaction(long producerId, short producerEpoch, long startOffset, int coordinatorEpoch) {}
 
     /**
-     * A local replica in full.
+     * The full description of a local replica.
      *
-     * @param cleanerCheckpoint offset up to which the cleaner passed, -1 if never
+     * @param cleanerCheckpoint offset up to which the log was cleaned, -1 if it never was
      * @param usableDiskBytes of the log dir of this replica
      * @param replicas empty unless this node leads
-     * @param barrierPending a cut awaits its barrier
+     * @param barrierPending a truncation is waiting for its barrier
      */
     record PartitionDescription(
             TopicIdPartition partition,
@@ -110,25 +110,25 @@ public sealed interface Response {
     /**
      * The node's view.
      *
-     * @param viewOffset offset of the metadata log up to which the fences of this node are in force; the barrier of
-     *     PUT_FENCE is reached on a broker once this is at least the offset that PUT_FENCE returned
-     * @param partitions those requested; one that is not here is absent
+     * @param viewOffset offset of the metadata log up to which the fences of this node are in force; the barrier of PUT_FENCE is reached on
+     *     a broker once this is at least the offset that PUT_FENCE returned
+     * @param partitions the requested partitions that this node hosts
      */
     record Description(long viewOffset, Map<UUID, Fence> fences, List<PartitionDescription> partitions)
             implements Response {}
 
-    /** A leadership opened. {@code lastEpoch} is the newest epoch of the log, -1 if it has none. */
+    /** The result of BEGIN. {@code lastEpoch} is the latest epoch of the log, or -1 if it has none. */
     record Begun(long token, long logStartOffset, long logEndOffset, long highWatermark, int lastEpoch)
             implements Response {}
 
     record Appended(long logEndOffset, long highWatermark, long lastStableOffset) implements Response {}
 
-    /** A cut done. {@code highestEpochCut} is -1 if nothing was removed. */
+    /** The result of a truncation. {@code highestEpochCut} is -1 if nothing was removed. */
     record Cut(long logEndOffset, int highestEpochCut) implements Response {}
 
     record Awaited(long logEndOffset, long highWatermark) implements Response {}
 
-    /** As OffsetsForLeaderEpoch: the largest epoch not above the one asked, and its end offset; (-1, -1) if none. */
+    /** As OffsetsForLeaderEpoch: the largest epoch not above the requested one, and its end offset; (-1, -1) if none. */
     record EpochEnd(int epoch, long endOffset) implements Response {}
 
     /** Whole batches; empty at the end of the log. */
@@ -143,7 +143,7 @@ public sealed interface Response {
     /** The results of {@link Request.CheckTruncations}, in its order. */
     record Obstacles(List<Obstacle> obstacles) implements Response {}
 
-    /** The offsets of the first and the last mark of a stop. No record of a client lies between them. */
+    /** The offsets of the first and the last mark of a stop. There are no client records between them. */
     record Marks(long first, long last) implements Response {
         public static final Marks NONE = new Marks(-1, -1);
 
@@ -169,7 +169,7 @@ public sealed interface Response {
             Marks marks)
             implements Response {}
 
-    /** Written to the metadata log, or found there already: in force once a node's view is at this offset. */
+    /** The change was written to the metadata log, or was already in it. It is in force once a node's view has reached this offset. */
     record Written(long metadataOffset) implements Response {}
 
     /**
@@ -180,13 +180,13 @@ public sealed interface Response {
      */
     record FenceAdvanced(long metadataOffset, int stopEpoch) implements Response {}
 
-    /** Problems of controllers, for operators, by node id; a controller that is fine is absent. */
+    /** The problems of controllers by node id, as messages for operators. Healthy controllers are omitted. */
     record ControllersChecked(Map<Integer, String> problems) implements Response {}
 
     /**
-     * Produce requests since the broker started, waits for replicas included.
+     * Produce requests since the broker started, including the time spent waiting for replicas.
      *
-     * @param squaredMs sum of the squares of their times, which shows the few that take long
+     * @param squaredMs sum of their squared latencies, which exposes the few slow requests
      */
     record ProduceTimes(long requests, long squaredMs) implements Response {}
 
@@ -196,7 +196,7 @@ public sealed interface Response {
      * @param viewOffset as in {@link Description}
      * @param transactions transactional ids of this coordinator whose open transaction includes a named topic
      * @param completing transactional ids of this coordinator whose markers are being written, to any topic
-     * @param unsettled descriptions of the partitions that have no leader, or are led here and have records above the LSO
+     * @param unsettled descriptions of the partitions that have no leader, or are led by this broker and have records above the LSO
      * @param clientListeners the names of the listeners whose clients can be moved
      */
     record Holds(
@@ -226,7 +226,7 @@ public sealed interface Response {
     record LogDir(String path, long freeBytes, long floorBytes, boolean low) {}
 
     /**
-     * The condition of a bridge.
+     * The state of a bridge.
      *
      * @param unavailable the names of the features that did not link
      */
@@ -237,7 +237,7 @@ public sealed interface Response {
         /** The feature that every broker needs for a tiered mirror topic. */
         public static final String TIERED_STORAGE = "tiered storage";
 
-        /** Stands for a bridge that has not reported. */
+        /** Represents a bridge that has not reported. */
         public static final BridgeState UNKNOWN = new BridgeState(List.of(), List.of(), List.of());
     }
 
@@ -262,7 +262,7 @@ public sealed interface Response {
         public static final long NONE = Long.MAX_VALUE;
     }
 
-    /** A refusal, the wire form of {@link BridgeException}. */
+    /** A rejection, the wire form of {@link BridgeException}. */
     record Refused(ErrorCode code, long value, String message) implements Response {
         public static Refused of(BridgeException refusal) {
             return new Refused(refusal.code(), refusal.value(), String.valueOf(refusal.getMessage()));

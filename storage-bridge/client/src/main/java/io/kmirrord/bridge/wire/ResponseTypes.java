@@ -6,8 +6,7 @@ import io.kmirrord.bridge.truncation.Obstacle;
 import java.util.List;
 
 /**
- * The table of answers, numbers 64 to 127. Forms of the fields: {@link FieldReader}, {@link ValueFields},
- * {@link DescriptionFields}. Stateless.
+ * The table of responses, numbers 64 to 127. Field formats: {@link FieldReader}, {@link ValueFields}, {@link DescriptionFields}. Stateless.
  *
  * <pre>
  * 64 REFUSED       int16 error, int64 value, text message

@@ -5,7 +5,7 @@ import io.kmirrord.bridge.truncation.Truncation;
 import java.util.UUID;
 
 /**
- * One partition, named by topic id: a name may be given to another topic later, an id may not. Immutable.
+ * A partition, identified by topic id, because a topic name can be reused and an id cannot. Immutable.
  *
  * @param topicId the id that the cluster metadata holds, never the zero id
  * @param partition 0 or more

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Forms of the values that several messages hold. Stateless.
+ * The wire formats of the values that several messages share. Stateless.
  *
  * <pre>
  * partition   uuid topic id, int32 partition

@@ -2,21 +2,21 @@
 package io.kmirrord.bridge.wire;
 
 /**
- * Versions of the layout of bodies. Both sides name a range in HELLO, the bridge answers with the highest version that
- * both speak, and every later frame of the connection carries it. HELLO, its answer and refusals keep their layout for
- * ever, so that two sides without a common version can still say so.
+ * The versions of the body layout. Both sides state a range in HELLO, the bridge responds with the highest version that both support, and
+ * every later frame of the connection carries it. HELLO, its response and rejections never change their layout, so that two sides without a
+ * common version can still report the mismatch.
  *
- * <p>A new version adds fields behind {@code if (fields.version() >= n)} in the tables of {@link RequestTypes} and
- * {@link ResponseTypes} and raises {@link #MAX}; a daemon keeps the versions of the last two releases.
+ * <p>A new version adds fields behind {@code if (fields.version() >= n)} in the tables of {@link RequestTypes} and {@link ResponseTypes}
+ * and raises {@link #MAX}; a daemon keeps the versions of the last two releases.
  */
 public final class WireVersion {
-    /** Lowest version that this build speaks. */
+    /** Lowest version that this build supports. */
     public static final int MIN = 1;
 
-    /** Highest version that this build speaks. */
+    /** Highest version that this build supports. */
     public static final int MAX = 1;
 
-    /** Version that the frames of HELLO carry, whatever is agreed on later. */
+    /** The version in HELLO frames, regardless of the version that is negotiated. */
     public static final int OF_HELLO = 1;
 
     private WireVersion() {}

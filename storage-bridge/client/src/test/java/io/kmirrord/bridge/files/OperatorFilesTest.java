@@ -83,7 +83,7 @@ final class OperatorFilesTest {
     }
 
     @Test
-    void aWindowsPathIsExplainedAndNotRepeated() {
+    void aWindowsPathIsExplainedWithoutEchoingIt() {
         assertThatThrownBy(() -> read("a=C:\\users\\hunter2".getBytes(UTF_8)))
                 .hasMessageContaining("use / in paths")
                 .message()

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** The stored and the sent forms, and the order of changes. */
+/** Tests the stored format, the wire formats and the ordering of changes. */
 final class LimitTest {
     private static final Limit LIMIT =
             new Limit(7, Limit.Step.ENFORCED, 60_000, "west", "east", List.of("User:CN=a,O=b", "User:c"));
 
     @Test
-    void theStoredFormIsFixed() {
+    void theStoredFormatIsStable() {
         String text = "v1;7;ENFORCED;60000;west;east;User%3ACN%3Da%2CO%3Db,User%3Ac";
         assertThat(LIMIT.toText()).isEqualTo(text);
         assertThat(Limit.parse(text)).isEqualTo(LIMIT);
@@ -40,7 +40,7 @@ final class LimitTest {
     }
 
     @Test
-    void theSentFormsAreFixedAndRejectedIfTruncated() {
+    void theWireFormatsAreStableAndRejectedIfTruncated() {
         Confirmations sent = new Confirmations("w", "e", List.of(new Confirmations.Position(new UUID(1, 2), 3, 4, 5)));
         Confirmations.Receipt receipt = new Confirmations.Receipt(
                 "u",

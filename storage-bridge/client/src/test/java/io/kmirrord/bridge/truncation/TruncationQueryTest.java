@@ -13,7 +13,7 @@ final class TruncationQueryTest {
     private static final String PREFIX = "kmirrord/truncation/PREPARE/00000000-0000-0001-0000-000000000002/";
 
     @Test
-    void aQueryKeepsItsName() {
+    void aQueryHasAStableResourceName() {
         TruncationQuery query = new TruncationQuery(
                 TruncationQuery.Scope.PREPARE, new Truncation(new UUID(1, 2), 3, Long.MAX_VALUE), 7);
         assertThat(query.toName()).isEqualTo(PREFIX + "3/9223372036854775807/7");
@@ -37,7 +37,7 @@ final class TruncationQueryTest {
     }
 
     @Test
-    void aResultOfALaterReleaseIsNoApproval() {
+    void aResultFromALaterReleaseDoesNotApproveATruncation() {
         assertThat(Obstacle.parse("NONE_YET really").kind()).isEqualTo(Obstacle.Kind.UNKNOWN);
         assertThat(Obstacle.parse(Obstacle.NONE.toText())).isEqualTo(Obstacle.NONE);
     }

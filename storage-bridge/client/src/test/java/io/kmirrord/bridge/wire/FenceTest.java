@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class FenceTest {
-    /** What the bridge accepts as a value; Kafka's own limit is 32,767. */
+    /** The longest value that the bridge accepts; Kafka's own limit is 32,767. */
     private static final int MOST_CHARACTERS = 30_000;
 
     private static final List<Phase> THREE = List.of(Phase.MIRRORING, Phase.STOPPING, Phase.STOPPED);
@@ -39,7 +39,7 @@ final class FenceTest {
     }
 
     @Test
-    void fewExceptionsAreNamedAsEveryReleaseReadsThem() {
+    void fewExceptionsAreListedInTheFormatThatEveryReleaseReads() {
         Fence fence = mixed(3, Phase.STOPPING);
         assertThat(fence.toText()).endsWith(";4;STOPPING;1048576;0=MIRRORING,2=STOPPED");
         assertThat(Fence.parse(fence.toText())).isEqualTo(fence);
@@ -49,7 +49,7 @@ final class FenceTest {
     }
 
     @Test
-    void aDamagedValueIsRefused() {
+    void aMalformedValueIsRejected() {
         assertThatIllegalArgumentException().isThrownBy(() -> Fence.parse("v2;m;4;STOPPING;-1;***"));
         assertThatIllegalArgumentException().isThrownBy(() -> Fence.parse("v3;m;4;STOPPING;-1;"));
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class FrameChannelsTest {
     private static final int LARGEST = 1 << 20;
 
-    /** Takes and gives at random as much as it likes, now and then nothing. */
+    /** A channel that reads and writes a random number of bytes per call, sometimes none. */
     private static final class StutteringChannel implements GatheringByteChannel, ReadableByteChannel {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         final Random random;
@@ -111,7 +111,7 @@ class FrameChannelsTest {
     }
 
     @Test
-    void aFrameNotBegunCanBeTakenOutAndABegunOneCanNot() throws Exception {
+    void anUnsentFrameCanBeRemovedButAPartiallyWrittenOneCannot() throws Exception {
         FrameWriter writer = new FrameWriter();
         boolean[] released = new boolean[2];
         writer.add(Frames.encode(1, 1, append(ByteBuffer.allocate(100_000))), () -> released[0] = true);
@@ -129,7 +129,7 @@ class FrameChannelsTest {
     }
 
     @Test
-    void withoutMemoryTheBodyStaysUnreadUntilThereIsSome() throws Exception {
+    void theBodyStaysUnreadUntilMemoryIsAvailable() throws Exception {
         StutteringChannel channel = new StutteringChannel(1);
         FrameWriter writer = new FrameWriter();
         writer.add(Frames.encode(1, 1, append(ByteBuffer.allocate(5000))), () -> {});

@@ -29,7 +29,7 @@ class FramesTest {
 
     @ParameterizedTest
     @MethodSource("forms")
-    void everyMessageSurvivesTheWire(Class<?> form) throws Exception {
+    void everyMessageSurvivesARoundTrip(Class<?> form) throws Exception {
         for (int seed = 0; seed < 300; seed++) {
             Object message = new Samples(seed).message(form);
             assertThat(Samples.decode(Samples.bytes(Samples.encode(9, message))))
@@ -40,7 +40,7 @@ class FramesTest {
 
     @ParameterizedTest
     @MethodSource("forms")
-    void everyPrefixOfABodyIsRefusedAsMalformed(Class<?> form) {
+    void everyPrefixOfABodyIsRejectedAsMalformed(Class<?> form) {
         ByteBuffer whole = Samples.bytes(Samples.encode(9, new Samples(5).message(form)));
         for (int length = FrameHeader.BYTES; length < whole.limit(); length++) {
             ByteBuffer cut = whole.duplicate().limit(length);
@@ -51,7 +51,7 @@ class FramesTest {
     }
 
     @Test
-    void aHundredThousandMutatedFramesAreDecodedOrRefusedAndNothingElse() {
+    void aHundredThousandMutatedFramesAreEitherDecodedOrRejected() {
         Set<ErrorCode> allowed = EnumSet.of(
                 ErrorCode.MALFORMED,
                 ErrorCode.FRAME_TOO_LARGE,
@@ -108,7 +108,7 @@ class FramesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {-1, 0, 11, Integer.MIN_VALUE})
-    void lengthsBelowAnEmptyBodyAreRefusedWithBothNumbers(int length) {
+    void lengthsBelowAnEmptyBodyAreRejectedWithBothNumbers(int length) {
         ByteBuffer header = ByteBuffer.allocate(FrameHeader.BYTES).putInt(0, length);
         assertThatThrownBy(() -> FrameHeader.read(header, LARGEST))
                 .hasMessageContaining("length " + length)
@@ -117,7 +117,7 @@ class FramesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {LARGEST - 3, Integer.MAX_VALUE})
-    void lengthsAboveTheLargestFrameAreRefusedWithBothNumbers(int length) {
+    void lengthsAboveTheLargestFrameAreRejectedWithBothNumbers(int length) {
         ByteBuffer header = ByteBuffer.allocate(FrameHeader.BYTES).putInt(0, length);
         assertThatThrownBy(() -> FrameHeader.read(header, LARGEST))
                 .isInstanceOfSatisfying(
@@ -127,7 +127,7 @@ class FramesTest {
     }
 
     @Test
-    void aListThatClaimsMoreElementsThanBytesIsRefusedBeforeItIsMade() {
+    void aListThatClaimsMoreElementsThanBytesIsRejectedBeforeAllocation() {
         ByteBuffer body = ByteBuffer.allocate(4).putInt(0, Integer.MAX_VALUE);
         assertThatThrownBy(() -> Frames.decodeRequest(new FrameHeader(4, 1, false, 3, 1), body))
                 .hasMessageContaining(Integer.MAX_VALUE + " elements in 0 bytes");

@@ -18,7 +18,7 @@ class GoldenFramesTest {
     private static final Path FILE = Path.of("src/test/resources/golden/wire-v1.txt");
 
     @Test
-    void everyMessageHasTheBytesThatItAlwaysHad() throws Exception {
+    void everyMessageEncodesToItsGoldenBytes() throws Exception {
         StringBuilder text = new StringBuilder();
         Samples.forms().forEach(form -> text.append(entry(form)));
         if (Boolean.getBoolean("golden.write")) {
@@ -30,7 +30,7 @@ class GoldenFramesTest {
     }
 
     @Test
-    void theGoldenBytesAreReadAsTheMessageTheyStandFor() throws Exception {
+    void theGoldenBytesDecodeToTheirMessage() throws Exception {
         String[] lines = Files.readString(FILE).split("\n", -1);
         int read = 0;
         for (int i = 0; i + 1 < lines.length; i += 2) {

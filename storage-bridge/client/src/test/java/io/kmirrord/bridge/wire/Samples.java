@@ -18,7 +18,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Messages filled at random from their record components, so that a new message or field is tested without a word. */
+/** Messages with random values for their record components, so that a new message or field is tested automatically. */
 final class Samples {
     private static final String ALPHABET = "abcXYZ09.-_ äß€\uD83D\uDE00\n";
 
@@ -28,7 +28,7 @@ final class Samples {
         this.random = new Random(seed);
     }
 
-    /** Returns every form of request and answer. */
+    /** Returns every request and response type. */
     static Stream<Class<?>> forms() {
         return Stream.concat(
                 Arrays.stream(Request.class.getPermittedSubclasses()),
@@ -56,7 +56,7 @@ final class Samples {
         return all.flip();
     }
 
-    /** Decodes a buffer that {@link #bytes} made. */
+    /** Decodes a buffer that {@link #bytes} returned. */
     static Object decode(ByteBuffer bytes) throws BridgeException {
         ByteBuffer source = bytes.duplicate();
         FrameHeader header = FrameHeader.read(source, Integer.MAX_VALUE);
