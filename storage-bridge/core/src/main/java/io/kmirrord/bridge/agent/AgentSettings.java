@@ -23,10 +23,10 @@ final class AgentSettings {
     private AgentSettings() {}
 
     /**
-     * Reads the settings, which it does not judge, and fills in the socket of this node: brokers of several clusters
-     * may share a host.
+     * Reads the settings without validating them, and fills in this node's socket path, because brokers of several clusters may share a
+     * host.
      *
-     * @param argument what follows {@code =} in the option, empty for the defaults
+     * @param argument the text after {@code =} in the option, empty for the defaults
      */
     static Map<String, String> read(String argument, String clusterId, int nodeId) throws IOException {
         Map<String, String> settings = read(argument);

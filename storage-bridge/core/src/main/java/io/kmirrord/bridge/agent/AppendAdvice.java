@@ -6,9 +6,8 @@ import net.bytebuddy.implementation.bytecode.assign.Assigner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Around {@code UnifiedLog.appendAsLeader}: the gate. The entry decides, with everything suppressed that it did not
- * mean; the exit throws or returns what the entry returned, with nothing suppressed. The bodies are copied into the
- * broker.
+ * Advice around {@code UnifiedLog.appendAsLeader} that gates appends. The enter advice decides, and suppresses any unexpected exception.
+ * The exit advice throws or returns the result of the enter advice, and suppresses nothing. The bodies are copied into the broker.
  */
 final class AppendAdvice {
     private AppendAdvice() {}

@@ -5,15 +5,14 @@ import java.lang.instrument.Instrumentation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Entry of the agent. Does nothing but wait for the class that only a broker or controller loads: the JVM option that
- * brings the agent reaches Kafka's command-line tools as well, which must not notice it
- * (hazards.md#agent-in-kafka-tools).
+ * The agent's entry point. It only waits for a class that only brokers and controllers load, because the JVM option that adds the agent
+ * also reaches Kafka's command-line tools, which must not be affected (hazards.md#agent-in-kafka-tools).
  */
 public final class BridgeAgent {
     private BridgeAgent() {}
 
     /**
-     * Called by the JVM before {@code main}. Never throws: an exception here ends the JVM.
+     * Called by the JVM before {@code main}. Never throws: an exception would terminate the JVM.
      *
      * @param argument text after {@code =} of the {@code -javaagent} option
      */

@@ -5,8 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logger of the agent's entry point. Loaded only in a JVM that is a broker or controller: asking for a logger
- * initialises the logging of the JVM, which tools would show.
+ * The logger of the agent's entry point. Loaded only in a broker or controller JVM, because getting a logger initialises the JVM's logging,
+ * which would be visible in the tools' output.
  */
 final class BridgeLog {
     static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.agent");

@@ -3,11 +3,11 @@ package io.kmirrord.bridge.agent;
 
 import net.bytebuddy.asm.Advice;
 
-/** Advice at the end of constructors: the objects that the bridge works on. The bodies are copied into the broker. */
+/** Advice at the end of constructors, which captures the objects that the bridge uses. The bodies are copied into the broker. */
 final class CaptureAdvice {
     private CaptureAdvice() {}
 
-    /** Of {@code kafka.server.SharedServer}. */
+    /** Captures {@code kafka.server.SharedServer}. */
     static final class SharedServerBuilt {
         private SharedServerBuilt() {}
 
@@ -17,7 +17,7 @@ final class CaptureAdvice {
         }
     }
 
-    /** Of {@code kafka.server.ReplicaManager}. */
+    /** Captures {@code kafka.server.ReplicaManager}. */
     static final class ReplicaManagerBuilt {
         private ReplicaManagerBuilt() {}
 
@@ -27,7 +27,7 @@ final class CaptureAdvice {
         }
     }
 
-    /** Of {@code org.apache.kafka.controller.QuorumController}. */
+    /** Captures {@code org.apache.kafka.controller.QuorumController}. */
     static final class QuorumControllerBuilt {
         private QuorumControllerBuilt() {}
 
@@ -37,7 +37,7 @@ final class CaptureAdvice {
         }
     }
 
-    /** Of {@code kafka.coordinator.transaction.TransactionCoordinator}. */
+    /** Captures {@code kafka.coordinator.transaction.TransactionCoordinator}. */
     static final class TransactionCoordinatorBuilt {
         private TransactionCoordinatorBuilt() {}
 

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The agent jar as a program, without a broker: makes the link check against a folder of broker jars before an upgrade
- * (exit code 0 linked, 1 not supported or not readable, 2 usage), or runs {@link TransactionIndexCommand}.
+ * The main class of the agent jar, used without a broker. It runs the link check against a directory of broker jars before an upgrade (exit
+ * code 0 linked, 1 not supported or not readable, 2 usage), or runs {@link TransactionIndexCommand}.
  */
 public final class CheckMain {
     private static final int OK = 0;

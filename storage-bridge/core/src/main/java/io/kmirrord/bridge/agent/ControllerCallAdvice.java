@@ -6,8 +6,8 @@ import net.bytebuddy.implementation.bytecode.assign.Assigner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Around {@code QuorumController.allocateProducerIds}: calls of other nodes' bridges, which such a request may carry, are
- * carried out instead. Kafka has asked the authorizer for CLUSTER_ACTION by then. The bodies are copied into the broker.
+ * Advice around {@code QuorumController.allocateProducerIds}. If the request carries a call from another node's bridge, that call is
+ * executed instead. Kafka has already authorized CLUSTER_ACTION at this point. The bodies are copied into the broker.
  */
 final class ControllerCallAdvice {
     private ControllerCallAdvice() {}

@@ -6,8 +6,8 @@ import net.bytebuddy.asm.Advice;
 import net.bytebuddy.implementation.bytecode.assign.Assigner;
 
 /**
- * After {@code UnifiedLog.endOffsetForEpoch}: where the log knows no answer, the hook may. The body is copied into the
- * broker.
+ * After {@code UnifiedLog.endOffsetForEpoch}: if the log does not know the epoch, the hook may supply the result. The body is copied into
+ * the broker.
  */
 final class EpochEndAdvice {
     private EpochEndAdvice() {}

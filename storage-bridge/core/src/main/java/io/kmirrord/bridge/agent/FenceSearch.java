@@ -13,8 +13,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches the metadata of an unsupported node for fences, which that node cannot enforce. Uses reflection only. Until
- * it knows better it says that there are some.
+ * Searches the metadata of an unsupported node for fences, which that node cannot enforce. Uses reflection only. Until it has a result, it
+ * reports that fences exist.
  */
 final class FenceSearch implements Runnable, InvocationHandler {
     private static final String PUBLISHER = "org.apache.kafka.image.publisher.MetadataPublisher";
@@ -63,7 +63,7 @@ final class FenceSearch implements Runnable, InvocationHandler {
         }
     }
 
-    /** Stands for the publisher; never throws into the loader. */
+    /** Acts as the metadata publisher; never throws an exception to the loader. */
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) {
         return switch (method.getName()) {

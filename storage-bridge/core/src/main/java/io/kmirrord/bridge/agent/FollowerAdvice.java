@@ -22,7 +22,7 @@ final class FollowerAdvice {
         }
     }
 
-    /** Around {@code Partition.truncateTo}; made as {@link AppendAdvice}. */
+    /** Around {@code Partition.truncateTo}; structured like {@link AppendAdvice}. */
     static final class Truncation {
         private Truncation() {}
 

@@ -7,7 +7,7 @@ import io.kmirrord.bridge.link.Hook;
 import java.util.List;
 
 /**
- * A method of the broker that advice is woven into.
+ * A broker method that is instrumented with advice.
  *
  * @param className exact name of the class
  * @param member the method in it
@@ -20,7 +20,7 @@ record HookPoint(String className, DeclaredMember member, Class<?> advice, Hook 
     private static final String RECORDS = "Lorg/apache/kafka/common/record/(internal/)?MemoryRecords;";
     private static final String STORAGE = "Lorg/apache/kafka/storage/internals/log/";
 
-    /** Captures the node itself; the only one that is woven in where the link check fails. */
+    /** Captures the node itself. It is the only hook that is installed if the link check fails. */
     static final HookPoint SHARED_SERVER =
             of("kafka.server.SharedServer", "<init>", ".*", CaptureAdvice.SharedServerBuilt.class, Hook.SHARED_SERVER);
 

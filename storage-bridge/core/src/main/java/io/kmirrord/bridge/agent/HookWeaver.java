@@ -20,14 +20,14 @@ import net.bytebuddy.utility.JavaModule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Weaves advice into classes as they are loaded, by exact name, without changing the shape of a class, so that it
- * lives beside other agents. Stateless.
+ * Weaves advice into classes as they are loaded, by exact name, without changing a class's structure, so that it can coexist with other
+ * agents. Stateless.
  */
 final class HookWeaver {
     private HookWeaver() {}
 
     static void install(Instrumentation instrumentation, List<HookPoint> points, Installation installation) {
-        // Byte Buddy's own switch, under its relocated name: JDKs from 24 on print a warning where it touches Unsafe.
+        // Byte Buddy's own switch, under its relocated name: JDK 24 and later print a warning if it uses Unsafe.
         System.setProperty(ByteBuddy.class.getPackageName() + ".safe", "true");
         String[] classNames =
                 points.stream().map(HookPoint::className).distinct().toArray(String[]::new);
@@ -62,7 +62,7 @@ final class HookWeaver {
                 && point.member().matchesDescriptor(method.getDescriptor());
     }
 
-    /** Keeps which classes were loaded before, and could not be changed any more: they count as woven all the same. */
+    /** Records the classes that were already loaded and could not be retransformed, which would otherwise count as woven. */
     private static final class Refusals extends AgentBuilder.RedefinitionStrategy.Listener.Adapter {
         private final Installation installation;
 
@@ -78,7 +78,7 @@ final class HookWeaver {
         }
     }
 
-    /** Keeps what was woven and what failed. */
+    /** Records which classes were woven and which failed. */
     private static final class Outcome extends AgentBuilder.Listener.Adapter {
         private final Installation installation;
 

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The only class that code woven into the broker calls. Never throws: refusals are returned and thrown by the advice,
- * outside the part of it that suppresses. Without a target every hook lets the broker go on as if it were not there.
+ * The only class that the woven code in the broker calls. Never throws: a hook returns its rejection, and the advice throws it outside the
+ * section that suppresses exceptions. Without a target, every hook lets the broker continue unchanged.
  */
 public final class Hooks {
     private static final HookTarget NONE = sharedServer -> {};
@@ -26,7 +26,7 @@ public final class Hooks {
         }
     }
 
-    /** The node does not wait any longer: nothing is installed from now on. */
+    /** Called when the node stops waiting for the bridge. Nothing is installed afterwards. */
     static synchronized void abandon() {
         abandoned = true;
         target = NONE;
@@ -88,7 +88,7 @@ public final class Hooks {
         }
     }
 
-    /** Returns the future to answer with instead, or null to let Kafka answer. */
+    /** Returns the future to respond with instead, or null to let Kafka respond. */
     public static @Nullable Object controllerCalled(Object request) {
         try {
             return target.controllerCalled(request);
@@ -106,7 +106,7 @@ public final class Hooks {
         run(Hook.METADATA, hooks -> hooks.afterImage(delta, image));
     }
 
-    /** Returns null to append, else what the advice is to throw or to return instead. */
+    /** Returns null to allow the append, or otherwise the exception or result for the advice to throw or return. */
     public static @Nullable Object beforeAppend(Object log, Object records, int leaderEpoch, Object origin) {
         try {
             return target.beforeAppend(log, records, leaderEpoch, origin);
@@ -138,7 +138,7 @@ public final class Hooks {
         }
     }
 
-    /** Returns the OffsetAndEpoch to answer with in place of an empty answer, or empty. */
+    /** Returns the OffsetAndEpoch that replaces an empty result, or empty. */
     public static Optional<?> endOfUnknownEpoch(Object log, int epoch) {
         try {
             return target.endOfUnknownEpoch(log, epoch);
@@ -179,7 +179,7 @@ public final class Hooks {
         run(Hook.LOG_SWAP, hooks -> hooks.logSwapped(partition));
     }
 
-    /** Returns what the advice is to throw, or null. */
+    /** Returns the exception for the advice to throw, or null. */
     public static @Nullable RuntimeException beforeLogStart(Object log, long offset, Object reason) {
         try {
             return target.beforeLogStart(log, offset, reason);
@@ -189,7 +189,7 @@ public final class Hooks {
         }
     }
 
-    /** Returns what the advice is to throw, or null. */
+    /** Returns the exception for the advice to throw, or null. */
     public static @Nullable RuntimeException beforeUpload(Object log, Object segment, long end) {
         try {
             return target.beforeUpload(log, segment, end);
@@ -215,7 +215,7 @@ public final class Hooks {
             return target.uncleanableOffset(log, offset);
         } catch (Throwable t) {
             failed(Hook.CLEANER, t);
-            return 0; // compaction cannot be undone, and the cleaner asks again in its next round
+            return 0; // compaction cannot be undone, and the cleaner checks again in its next round
         }
     }
 
@@ -223,7 +223,7 @@ public final class Hooks {
         run(Hook.TRANSACTION_INDEX, hooks -> hooks.transactionIndexLoaded(index));
     }
 
-    /** Returns null to go on unchanged, else {@code {entries or null, callback}}. */
+    /** Returns null to continue unchanged, otherwise {@code {entries or null, callback}}. */
     public static Object @Nullable [] beforeProduce(Object replicaManager, Object entries, Object callback) {
         try {
             ProduceSplit split = target.beforeProduce(replicaManager, entries, callback);
@@ -234,7 +234,7 @@ public final class Hooks {
         }
     }
 
-    @SuppressWarnings("NullAway") // the first element is null where nothing of the request is left
+    @SuppressWarnings("NullAway") // the first element is null if nothing of the request is left
     private static Object[] array(ProduceSplit split) {
         return new Object[] {split.entries(), split.callback()};
     }

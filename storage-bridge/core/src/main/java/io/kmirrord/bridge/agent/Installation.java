@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Linked adapter and woven hooks of this JVM. Thread-safe. */
+/** The linked adapter and the woven hooks of this JVM. Thread-safe. */
 final class Installation {
     private final LinkReport report;
     private final Map<String, String> weaveProblems = new ConcurrentHashMap<>();
@@ -39,7 +39,7 @@ final class Installation {
         return Optional.ofNullable(weaveProblems.get(className));
     }
 
-    /** Returns why the bridge does not work here; empty if it does. */
+    /** Returns the reasons why the bridge does not work on this node; empty if it works. */
     List<String> problems() {
         List<String> problems = new ArrayList<>(report.problems());
         problems.addAll(weaveProblems.values());

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Faults of broker releases by which records are lost, for whoever chooses a release. */
+/** Known bugs in Kafka releases that lose records, for operators who choose a release. */
 enum KnownFaults {
     EMPTY_TIME_INDEX(
             "4.1.0",
@@ -30,7 +30,10 @@ enum KnownFaults {
         this.text = text;
     }
 
-    /** Returns those of a broker. A vendor's own version does not tell its fixes, so its line's first release counts. */
+    /**
+     * Returns the known bugs of a broker. A vendor's own version number does not reveal its fixes, so the first release of its Kafka minor
+     * version is assumed.
+     */
     static List<String> of(LinkReport broker) {
         return broker.override()
                 .map(adapter -> of(adapter.line() + ".0").stream()
@@ -40,9 +43,9 @@ enum KnownFaults {
     }
 
     /**
-     * Returns those of a release, a sentence or two each.
+     * Returns the known bugs of a release, in one or two sentences each.
      *
-     * @param release such as {@code 4.3.1}; one that is no version has none
+     * @param release such as {@code 4.3.1}; a string that is not a version has no known bugs
      */
     static List<String> of(String release) {
         Matcher numbers = WITHOUT_SUFFIX.matcher(release);

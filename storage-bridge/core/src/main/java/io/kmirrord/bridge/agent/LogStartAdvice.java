@@ -4,7 +4,7 @@ package io.kmirrord.bridge.agent;
 import net.bytebuddy.asm.Advice;
 import org.jspecify.annotations.Nullable;
 
-/** Around {@code UnifiedLog.maybeIncrementLogStartOffset}; made as {@link AppendAdvice}. */
+/** Around {@code UnifiedLog.maybeIncrementLogStartOffset}; structured like {@link AppendAdvice}. */
 final class LogStartAdvice {
     private LogStartAdvice() {}
 

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers HELLO on every node, and refuses everything else with {@link ErrorCode#UNSUPPORTED_BROKER} and the list of
- * what is missing where the bridge did not link or a hook was not woven in. Thread-safe.
+ * Responds to HELLO on every node. If the bridge did not link or a hook was not woven in, it rejects all other requests with
+ * {@link ErrorCode#UNSUPPORTED_BROKER} and the list of missing members. Thread-safe.
  */
 final class NodeOperations implements BridgeOperations {
     private final HelloState state;
@@ -25,7 +25,7 @@ final class NodeOperations implements BridgeOperations {
     private final @Nullable KafkaOperations linked;
 
     /**
-     * Makes the operations.
+     * Creates the operations.
      *
      * @param linked the operations of a broker that linked, null if it did not
      */
@@ -48,7 +48,7 @@ final class NodeOperations implements BridgeOperations {
         return linkedOrRefuse().append(request, wakeUps);
     }
 
-    /** Carries out what the bridge of another node asks for. */
+    /** Executes a request from another node's bridge. */
     Response handleForOthers(Request request) throws BridgeException {
         return request instanceof Request.Hello hello
                 ? hello(hello)

@@ -10,14 +10,14 @@ import io.kmirrord.bridge.server.ServerConfig;
 import java.io.IOException;
 import java.util.function.Function;
 
-/** Brings up the socket of a node, on a thread of its own: the thread that builds the node waits for nothing. */
+/** Starts a node's socket server on a separate thread, so that the thread that constructs the node never waits. */
 final class NodeServer {
     private NodeServer() {}
 
     /**
-     * Starts the server. What goes wrong is in the broker's log; hooks work without it.
+     * Starts the server. Failures are written to the broker's log; the hooks work without the server.
      *
-     * @param operations makes the operations with the settings of the option
+     * @param operations creates the operations from the settings in the agent option
      */
     static void start(String argument, HelloState state, Function<OperationSettings, BridgeOperations> operations) {
         Thread thread = new Thread(() -> run(argument, state, operations), "kmirrord-bridge-open");

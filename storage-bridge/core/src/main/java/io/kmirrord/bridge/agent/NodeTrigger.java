@@ -8,14 +8,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until the class is loaded that {@code kafka.Kafka} builds a node with, then starts the bridge before the class
- * is there. Changes no class itself.
+ * Waits for the loading of the class with which {@code kafka.Kafka} builds a node, and starts the bridge before that class is defined. It
+ * transforms no class itself.
  */
 final class NodeTrigger implements ClassFileTransformer {
     private static final String NODE_CLASS = "kafka/server/KafkaRaftServer";
     /**
-     * Very long on purpose: a node that goes on without the bridge opens its mirror topics to clients. On a host that needs
-     * more than a minute for the link check, the rest of the node's start takes longer still.
+     * Deliberately very long, because a node that continues without the bridge opens its mirror topics to clients. On a host that needs
+     * more than a minute for the link check, the rest of the node's startup takes even longer.
      */
     private static final long MAX_WAIT_MS = 600_000;
 
@@ -41,7 +41,7 @@ final class NodeTrigger implements ClassFileTransformer {
         return null;
     }
 
-    /** On a thread of its own: the JVM lets no class be woven that a transformer's own thread loads. */
+    /** Uses a separate thread, because the JVM does not transform classes that a transformer's own thread loads. */
     private void startAndWait(@Nullable ClassLoader loader) {
         Thread thread = new Thread(() -> start(loader), "kmirrord-bridge-start");
         thread.setDaemon(true);

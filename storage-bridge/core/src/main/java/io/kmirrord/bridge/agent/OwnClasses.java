@@ -23,7 +23,7 @@ final class OwnClasses {
 
     private OwnClasses() {}
 
-    /** Makes the link check of the bridge in this jar, with the adapter of {@link Adapter#PROPERTY} if it is set. */
+    /** Runs the link check of the bridge in this jar, with the adapter of {@link Adapter#PROPERTY} if it is set. */
     static LinkReport check(ClassBytes broker) throws IOException {
         List<DeclaredMember> declared = new ArrayList<>();
         ReflectiveMembers.ALL.forEach(use -> declared.addAll(use.members()));

@@ -6,8 +6,8 @@ import net.bytebuddy.implementation.bytecode.assign.Assigner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Before {@code ReplicaManager.handleProduceAppend}: the request goes on with the partitions that are not fenced, or
- * not at all. The body is copied into the broker.
+ * Before {@code ReplicaManager.handleProduceAppend}: the request continues with its unfenced partitions only, or is skipped if there are
+ * none. The body is copied into the broker.
  */
 final class ProduceAdvice {
     private ProduceAdvice() {}

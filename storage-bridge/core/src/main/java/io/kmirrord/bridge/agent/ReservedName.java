@@ -8,14 +8,14 @@ import java.util.Optional;
 
 /** Finds out whether a Kafka release reserves the default name of the state topic for its native mirroring. Stateless. */
 final class ReservedName {
-    /** Has the names of Kafka's internal topics as constants. */
+    /** The class that defines the names of Kafka's internal topics as constants. */
     static final String TOPIC_CLASS = "org/apache/kafka/common/internals/Topic.class";
 
     private static final String STATE_TOPIC = "__mirror_state";
 
     private ReservedName() {}
 
-    /** Returns the warning for a broker's jars, if one is due. */
+    /** Returns the warning for a broker's jars, if one applies. */
     static Optional<String> warning(ClassBytes broker) throws IOException {
         byte[] bytes = broker.read(TOPIC_CLASS);
         return bytes != null && new String(bytes, StandardCharsets.ISO_8859_1).contains(STATE_TOPIC)

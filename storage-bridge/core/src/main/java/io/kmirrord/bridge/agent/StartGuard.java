@@ -17,10 +17,9 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 
 /**
- * Implements {@code fences.required}: ends a starting broker whose bridge is not linked, if it would accept client writes
- * to a mirror partition or to a topic that a switchover has closed or that has an RPO limit.
- * This is the only place where the bridge ends a node, so it acts on proof alone: whatever
- * cannot be read lets the broker run. Confined to the metadata loader's thread.
+ * Implements {@code fences.required}: halts a starting broker whose bridge is not linked, if it would accept client writes to a mirror
+ * partition or to a topic that a switchover has closed or that has an RPO limit. This is the only place where the bridge halts a node, so
+ * it acts only on proof: if the evidence cannot be read, the broker keeps running. Confined to the metadata loader's thread.
  */
 final class StartGuard {
     private static final String BROKER_STATE = "kafka.server:type=KafkaServer,name=BrokerState";
@@ -41,7 +40,7 @@ final class StartGuard {
     private boolean firstImage = true;
     private boolean over;
 
-    /** @param end ends the process with a reason */
+    /** @param end halts the process with a reason */
     StartGuard(Supplier<Stage> stage, Consumer<String> end) {
         this.stage = stage;
         this.end = end;
@@ -51,13 +50,13 @@ final class StartGuard {
         return new StartGuard(StartGuard::brokerStage, StartGuard::halt);
     }
 
-    /** Returns whether later metadata can still end the broker. */
+    /** Returns whether later metadata can still halt the broker. */
     boolean isActive() {
         return !over;
     }
 
     /**
-     * Judges a metadata image. The first one can be outdated, so every image counts until the broker serves.
+     * Checks a metadata image. The first one can be outdated, so every image counts until the broker serves.
      *
      * @param configs of the resource that holds the fences
      * @param topics names by topic id, in Kafka's text form
@@ -68,7 +67,7 @@ final class StartGuard {
                 "without fences", () -> fenced(configs, topics));
     }
 
-    /** Judges a metadata image on a broker whose bridge lacks only the feature for tiered storage. */
+    /** Checks a metadata image on a broker whose bridge lacks only the feature for tiered storage. */
     void checkTiered(Supplier<Set<String>> tieredMirrors) {
         endFor(
                 "lacks the feature 'tiered storage', so it could not limit the uploads of %d mirror topic(s)",
@@ -151,7 +150,7 @@ final class StartGuard {
         return Stage.UNKNOWN;
     }
 
-    /** Not System.exit: Kafka's shutdown hook would wait for this thread while the broker continues to start. */
+    /** Avoids System.exit, because Kafka's shutdown hook would wait for this thread while the broker continues to start. */
     private static void halt(String reason) {
         BridgeLog.LOG.error(reason);
         System.err.println("kmirrord storage bridge: " + reason);

@@ -48,7 +48,7 @@ final class Startup {
         }
     }
 
-    /** Loads, without initialising them, so that it is known now whether every hook is in: none is used otherwise. */
+    /** Loads the hooked classes without initialising them, to find out now whether every hook is installed. Otherwise no hook is used. */
     static void loadHookedClasses(
             Instrumentation instrumentation,
             @Nullable ClassLoader loader,
@@ -58,7 +58,8 @@ final class Startup {
             try {
                 Class<?> type = Class.forName(point.className(), false, loader);
                 if (!installation.isWoven(point.className())) {
-                    // It was loaded while another class was woven, as beside other agents: nobody was shown it then.
+                    // The class was loaded while another class was being woven, which happens with other agents, so no
+                    // transformer saw it.
                     instrumentation.retransformClasses(type);
                 }
             } catch (ClassNotFoundException

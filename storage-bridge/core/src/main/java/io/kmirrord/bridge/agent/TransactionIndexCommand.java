@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Lists the transaction indexes of log directories that hide aborted transactions, and repairs them on request. For
- * brokers without the bridge; with it, a broker repairs its indexes when it starts. Exit code 0 all right, 1 something
+ * Lists the transaction indexes in log directories that hide aborted transactions, and repairs them on request. It is meant for brokers
+ * without the bridge; a broker with the bridge repairs its indexes at startup. The exit code is 0 if all indexes are correct, and 1 if one
  * is wrong or could not be read.
  */
 final class TransactionIndexCommand {
@@ -71,7 +71,7 @@ final class TransactionIndexCommand {
         }
     }
 
-    /** One file that cannot be read, or that retention removes meanwhile, does not hide the others. */
+    /** A file that cannot be read, or that retention deletes during the scan, does not prevent the check of the others. */
     private void scanFile(Path file) {
         try {
             int wrong = repair ? TransactionIndexFile.repair(file) : TransactionIndexFile.check(file);

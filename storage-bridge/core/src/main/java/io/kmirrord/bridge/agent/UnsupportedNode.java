@@ -11,8 +11,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * State for HELLO of a node that the bridge does not support. Everything by name and reflection, since nothing of the
- * broker is certain to be there; what cannot be read is reported in the way that raises an alarm. Thread-safe.
+ * The HELLO state of a node that the bridge does not support. It uses only names and reflection, because no broker member is certain to
+ * exist. A value that cannot be read is reported as the one that raises an alert. Thread-safe.
  */
 final class UnsupportedNode implements HelloState {
     private final Object sharedServer;
@@ -25,7 +25,7 @@ final class UnsupportedNode implements HelloState {
                 sharedServer, fencesRequired && isBroker(sharedServer) ? StartGuard.ofThisBroker() : null);
     }
 
-    /** Unlike {@link #roles}, false in doubt: a dedicated controller must never be ended. */
+    /** Unlike {@link #roles}, returns false if in doubt, because a dedicated controller must never be halted. */
     private static boolean isBroker(Object sharedServer) {
         try {
             return String.valueOf(call(call(sharedServer, "brokerConfig"), "processRoles"))
@@ -89,7 +89,7 @@ final class UnsupportedNode implements HelloState {
         }
     }
 
-    /** Calls a method without arguments, of whatever class declares it publicly. */
+    /** Calls a method without arguments through any class that declares it publicly. */
     static Object call(Object target, String name) throws ReflectiveOperationException {
         for (Class<?> type = target.getClass(); type != null; type = type.getSuperclass()) {
             for (Method method : type.getDeclaredMethods()) {

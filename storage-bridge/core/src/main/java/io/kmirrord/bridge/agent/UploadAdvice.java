@@ -4,7 +4,7 @@ package io.kmirrord.bridge.agent;
 import net.bytebuddy.asm.Advice;
 import org.jspecify.annotations.Nullable;
 
-/** Around {@code RLMCopyTask.copyLogSegment}, which uploads one segment to tiered storage; made as {@link AppendAdvice}. */
+/** Around {@code RLMCopyTask.copyLogSegment}, which uploads one segment to tiered storage; structured like {@link AppendAdvice}. */
 final class UploadAdvice {
     private UploadAdvice() {}
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Entry of the storage bridge into a broker or controller, and its hooks. */
+/** The storage bridge's entry point in a broker or controller, and its hooks. */
 @NullMarked
 package io.kmirrord.bridge.agent;
 

@@ -51,7 +51,7 @@ import scala.Function3;
 import scala.Option;
 import scala.runtime.BoxedUnit;
 
-/** The hooks of a node whose members are all there. Thread-safe. */
+/** The hooks of a node on which all required members were found. Thread-safe. */
 public final class BrokerHooks implements HookTarget {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.txnindex");
 
@@ -70,7 +70,7 @@ public final class BrokerHooks implements HookTarget {
     private final MovedCommits commits;
 
     /**
-     * Makes the hooks.
+     * Creates the hooks.
      *
      * @param onNode called once the node is known, on the thread that builds it: must not block
      */

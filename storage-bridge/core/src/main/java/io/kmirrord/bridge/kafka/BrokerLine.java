@@ -11,32 +11,31 @@ import org.apache.kafka.common.network.Selector;
 import org.apache.kafka.server.common.NodeToControllerChannelManager;
 
 /**
- * Adapter of one broker line: everything whose name, package or signature differs between the lines that are
- * supported. One class per line implements it, compiled against that line, with a public constructor without
- * arguments. Stateless, thread-safe.
+ * The adapter for one Kafka minor version. It covers everything whose name, package or signature differs between the supported versions.
+ * Each version has one implementation, compiled against that version, with a public no-argument constructor. Stateless, thread-safe.
  */
 public interface BrokerLine {
 
-    /** Returns what the hooks need. */
+    /** Returns the adapter for the hooks. */
     LogLine log();
 
     /** Returns the adapter for the requests of clients. */
     ClientLine clients();
 
-    /** Returns what the operations on partitions need. */
+    /** Returns the adapter for the partition operations. */
     PartitionLine partition();
 
     /**
-     * Returns the metadata versions whose records this adapter was tried with, such as {@code 4.1-IV1}; on a cluster
-     * at any other one the bridge writes nothing (hazards.md#unsupported-metadata-version).
+     * Returns the metadata versions whose records this adapter was tested with, such as {@code 4.1-IV1}; on a cluster with any other
+     * version, the bridge writes nothing (hazards.md#unsupported-metadata-version).
      */
     Set<String> metadataVersions();
 
     /**
-     * Returns a new channel to the active controller, not started, with a connection and a thread of its own.
+     * Returns a new channel to the active controller, not started, with its own connection and thread.
      *
      * @param shared of a node that has started
-     * @param retryMs after which a request that was not answered is given up
+     * @param retryMs the time after which a request without a response is abandoned
      */
     NodeToControllerChannelManager controllerChannel(SharedServer shared, long retryMs);
 

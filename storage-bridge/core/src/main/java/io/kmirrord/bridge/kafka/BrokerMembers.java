@@ -22,7 +22,7 @@ import org.apache.kafka.storage.internals.log.ProducerStateManager;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /**
- * Private members of the broker, each listed in {@link ReflectiveMembers}, which the link check has proved to be there.
+ * Accessors for private members of the broker. Each is listed in {@link ReflectiveMembers}, so the link check has verified that it exists.
  * Stateless, thread-safe.
  */
 public final class BrokerMembers {
@@ -38,7 +38,7 @@ public final class BrokerMembers {
     private static final Field PRODUCER_COUNT = field(ProducerStateManager.class, "producerIdCount");
     private static final Field BATCHES = field(ProducerStateEntry.class, "batchMetadata");
 
-    /** Looked up with the first use, because only the feature for tiered storage needs them. */
+    /** Looked up on first use, because only the feature for tiered storage needs them. */
     private static final class Tiered {
         static final Field HIGHEST_UPLOADED = field(UnifiedLog.class, "highestOffsetInRemoteStorage");
         static final Field REMOTE_METADATA = field(RemoteLogManager.class, "remoteLogMetadataManagerPlugin");
@@ -52,8 +52,8 @@ public final class BrokerMembers {
     }
 
     /**
-     * Returns the monitor that a follower's append and the swap of a moved log exclude each other with. The swap takes
-     * it first and the write lock second, so whoever needs both takes them in this order.
+     * Returns the monitor that makes a follower's append and the swap of a moved log mutually exclusive. The swap takes it before the write
+     * lock, so any code that needs both must take them in this order.
      */
     public static Object futureLogLock(Partition partition) {
         return get(FUTURE_LOG_LOCK, partition);

@@ -17,8 +17,7 @@ import org.apache.kafka.server.ProcessRole;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The broker or controller of this JVM: the objects captured while it was built, and what the bridge knows of it. One
- * per JVM. Thread-safe.
+ * The broker or controller of this JVM: the objects captured while it was built, and the bridge's state for it. One per JVM. Thread-safe.
  */
 public final class BrokerNode implements HelloState {
     private final BrokerLine line;
@@ -89,7 +88,7 @@ public final class BrokerNode implements HelloState {
         return disks;
     }
 
-    /** Returns the broker's log directories, spelled as its logs spell them. */
+    /** Returns the broker's log directories, in the form that its logs report. */
     public List<String> logDirs() {
         return sharedServer().brokerConfig().logDirs().stream()
                 .map(dir -> new File(dir).getAbsolutePath())
@@ -108,7 +107,7 @@ public final class BrokerNode implements HelloState {
         return suspendedCleaning;
     }
 
-    /** From now on, truncation queries on the broker's listeners are served. */
+    /** Starts serving truncation queries on the broker's listeners. */
     public void serveTruncationQueries(TruncationQueries.Service service) {
         truncationService = service;
     }
@@ -156,13 +155,13 @@ public final class BrokerNode implements HelloState {
         return present;
     }
 
-    /** Returns the claim epoch of the active controller if this node is it, else -1. */
+    /** Returns the claim epoch of the active controller if this node is the active controller, otherwise -1. */
     public int claimEpoch() {
         QuorumController present = controller;
         return present == null ? -1 : present.curClaimEpoch();
     }
 
-    /** From now on, calls of other nodes' bridges are carried out. */
+    /** Starts serving calls from the bridges of other nodes. */
     public void serveControllerCalls(ControllerEnvelope.Service service) {
         controllerService = service;
     }
@@ -171,7 +170,7 @@ public final class BrokerNode implements HelloState {
         return controllerService;
     }
 
-    /** Returns what brokers and controllers share. Set before anything else of the node. */
+    /** Returns the server components that brokers and controllers share. They are captured before any other object of the node. */
     public SharedServer sharedServer() {
         SharedServer present = sharedServer;
         if (present == null) {
@@ -210,13 +209,13 @@ public final class BrokerNode implements HelloState {
         return fences.anyFence();
     }
 
-    /** True before the first image as well: until then a broker leads nothing that could be written to. */
+    /** Also true before the first image, because until then a broker leads no partition that could be written to. */
     @Override
     public boolean fenceFollowed() {
         return !fences.isStale();
     }
 
-    /** Follows the metadata log from the next image on. */
+    /** Registers a listener for metadata images, starting with the next one. */
     public void addImageListener(ImageListener listener) {
         imageListeners.add(listener);
     }

@@ -40,7 +40,7 @@ public record CleanerLimit(MirrorRef ref, List<Long> offsets) {
         return index < offsets.size() ? offsets.get(index) : 0;
     }
 
-    /** Returns these limits with that of a partition of this chunk at least at the offset. */
+    /** Returns these limits, with the limit of one of the chunk's partitions raised to at least the offset. */
     public CleanerLimit raised(int partition, long offset) {
         if (offset <= of(partition)) {
             return this;

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/** The cleaner limits of all topics at one metadata offset, lapsed ones included. Immutable. */
+/** The cleaner limits of all topics at one metadata offset, including those that are no longer in force. Immutable. */
 record CleanerLimitTable(Map<Chunk, Value> values) {
     static final CleanerLimitTable EMPTY = new CleanerLimitTable(Map.of());
 
@@ -24,7 +24,7 @@ record CleanerLimitTable(Map<Chunk, Value> values) {
     /**
      * Reads the configuration of the fence resource. Values with unchanged text are not parsed again.
      *
-     * @param problems takes one line per key or value that cannot be read
+     * @param problems receives one line per key or value that cannot be read
      */
     CleanerLimitTable read(Map<String, String> configs, List<String> problems) {
         Map<Chunk, Value> next = new HashMap<>();

@@ -7,7 +7,7 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestContext;
 
-/** Adapter for the requests of clients, whose class differs between the broker lines. Stateless, thread-safe. */
+/** Adapter for the requests of clients, whose class differs between Kafka versions. Stateless, thread-safe. */
 public interface ClientLine {
     RequestContext context(Object request);
 

@@ -10,21 +10,21 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls from one bridge to another in tagged fields of AllocateProducerIds, one frame in each: a request that brokers alone may
- * send, and whose unknown fields Kafka hands on unread. It names no broker, so that a controller without the bridge refuses it
- * with STALE_BROKER_EPOCH and gives out no ids. Stateless.
+ * Wraps calls from one bridge to another in tagged fields of AllocateProducerIds, one frame per field. Only brokers may send this request,
+ * and Kafka passes its unknown fields through. The request names no broker, so a controller without the bridge rejects it with
+ * STALE_BROKER_EPOCH and allocates no ids. Stateless.
  */
 public final class ControllerEnvelope {
-    /** Far above the tags that Kafka numbers from 0 on. */
+    /** Far above Kafka's own tags, which start at 0. */
     private static final int FIRST_TAG = 0x6b6d0000;
 
     private static final int NO_BROKER = -1;
 
     private ControllerEnvelope() {}
 
-    /** Carries out the calls of one request. Called on a thread of the controller: must not block. */
+    /** Executes the calls of one request. Called on a thread of the controller: must not block. */
     public interface Service {
-        /** Returns the answers in the order of the calls, or a NotControllerException, for which Kafka asks the next controller. */
+        /** Returns the responses in the order of the calls, or a NotControllerException, which makes Kafka try the next controller. */
         CompletableFuture<List<byte[]>> call(List<byte[]> frames);
     }
 
@@ -36,12 +36,12 @@ public final class ControllerEnvelope {
         return data;
     }
 
-    /** Returns the answers in a response, none if a controller without the bridge gave it. */
+    /** Returns the response frames in a response; none if it came from a controller without the bridge. */
     public static List<byte[]> answers(AllocateProducerIdsResponseData data) {
         return take(data.unknownTaggedFields());
     }
 
-    /** Returns a future of the response to the calls in a request, or null if it has none or nobody serves them. */
+    /** Returns a future of the response to the calls in a request, or null if it has none or no service is registered. */
     static @Nullable Object serve(AllocateProducerIdsRequestData data, @Nullable Service service) {
         List<byte[]> frames = data.brokerId() == NO_BROKER ? take(data.unknownTaggedFields()) : List.of();
         return frames.isEmpty() || service == null
@@ -55,7 +55,7 @@ public final class ControllerEnvelope {
         return data;
     }
 
-    /** In ascending order: Kafka throws while it writes others, and the broker ends with the thread that it throws on. */
+    /** Adds the tags in ascending order. Otherwise Kafka throws while it writes them, which kills the thread and with it the broker. */
     private static void put(List<byte[]> frames, List<RawTaggedField> fields) {
         frames.forEach(frame -> fields.add(new RawTaggedField(FIRST_TAG + fields.size(), frame)));
     }

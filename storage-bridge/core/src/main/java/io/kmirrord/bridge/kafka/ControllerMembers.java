@@ -69,14 +69,14 @@ public final class ControllerMembers {
     /** A topic as the controller holds it, uncommitted changes included. */
     public record TopicState(String name, int partitions) {}
 
-    /** Records that stock code would write to create a topic. */
+    /** Records that unmodified Kafka would write to create a topic. */
     public record CreatedTopics(List<ApiMessageAndVersion> records, CreateTopicsResponseData response) {}
 
     /**
      * Runs an operation on the controller's event thread and writes its records as one atomic batch.
      *
-     * @param operation must neither block nor throw: what it throws is a fault of the controller
-     * @param endOffset takes the offset of the metadata log that the operation's outcome is in force at
+     * @param operation must neither block nor throw: an exception counts as a controller fault
+     * @param endOffset receives the metadata log offset at which the operation's outcome is in force
      * @return completes once the records are committed
      */
     public <T> CompletableFuture<T> appendWriteEvent(
@@ -104,7 +104,7 @@ public final class ControllerMembers {
         return future;
     }
 
-    /** The methods of Object, which a proxy hands on as well. */
+    /** Handles the methods of Object, which a proxy forwards as well. */
     private static Object ofObject(Object proxy, String name, Method method, Object[] arguments) {
         if (method.getName().equals("hashCode")) {
             return System.identityHashCode(proxy);
@@ -112,19 +112,19 @@ public final class ControllerMembers {
         return method.getName().equals("equals") ? (Object) (proxy == arguments[0]) : name;
     }
 
-    /** Returns the node that this one takes for the active controller. */
+    /** Returns the node that this node believes to be the active controller. */
     public OptionalInt latestController(QuorumController controller) {
         return (OptionalInt) call(latestController, controller);
     }
 
-    /** Returns what stock code would write and answer; nothing is changed. */
+    /** Returns the records and the response that unmodified Kafka would produce; changes nothing. */
     public CreatedTopics createTopics(
             QuorumController controller, ControllerRequestContext context, CreateTopicsRequestData request) {
         Object[] arguments = createTopics.getParameterCount() == 3
                 ? new Object[] {context, request, java.util.Set.of()}
                 : new Object[] {context, request, java.util.Set.of(), true};
         Object result = call(createTopics, get(replication, controller), arguments);
-        @SuppressWarnings("unchecked") // declared so by ControllerResult
+        @SuppressWarnings("unchecked") // the type that ControllerResult declares
         List<ApiMessageAndVersion> written = (List<ApiMessageAndVersion>) call(records, result);
         return new CreatedTopics(written, (CreateTopicsResponseData) call(response, result));
     }
@@ -155,7 +155,7 @@ public final class ControllerMembers {
     /** Returns the finalized metadata version; empty on a cluster that has none. */
     public Optional<MetadataVersion> metadataVersion(QuorumController controller) {
         Object version = call(metadataVersion, get(features, controller));
-        // From 4.0 on an Optional; checked by the declared descriptor.
+        // An Optional since Kafka 4.0; checked by the declared descriptor.
         return ((Optional<?>) version).map(MetadataVersion.class::cast);
     }
 
@@ -163,7 +163,7 @@ public final class ControllerMembers {
         return (Boolean) call(elrEnabled, get(features, controller));
     }
 
-    @SuppressWarnings("unchecked") // declared so by ClusterControlManager
+    @SuppressWarnings("unchecked") // the type that ClusterControlManager declares
     public Map<Integer, BrokerRegistration> brokerRegistrations(QuorumController controller) {
         return (Map<Integer, BrokerRegistration>) call(brokerRegistrations, get(cluster, controller));
     }

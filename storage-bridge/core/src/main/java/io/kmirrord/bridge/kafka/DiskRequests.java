@@ -19,7 +19,7 @@ import org.apache.kafka.common.requests.DescribeConfigsRequest;
 import org.apache.kafka.common.requests.DescribeConfigsResponse;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
-/** Tells other brokers and the coordinator how much room this broker has for mirrored records. Called on request handler threads. */
+/** Reports to other brokers and the coordinator how much space this broker has for mirrored records. Called on request handler threads. */
 record DiskRequests(BrokerNode node) {
     /** Returns whether the request is a {@link DiskQuery} that got its response. Kafka rejects invalid and unauthorized ones. */
     boolean serves(KafkaApis apis, Object request) {
@@ -46,7 +46,8 @@ record DiskRequests(BrokerNode node) {
                 .map(dir -> new File(dir.getKey()).getAbsolutePath())
                 .toList();
         long least = Long.MAX_VALUE;
-        // Until this broker has told the controller where it put a new replica, it can be in any directory.
+        // Until this broker has reported a new replica's directory to the controller, the replica can be in any
+        // directory.
         for (String dir : named.isEmpty() ? node.logDirs() : named) {
             least = Math.min(least, node.disks().grant(dir, query));
             if (least < 0) {

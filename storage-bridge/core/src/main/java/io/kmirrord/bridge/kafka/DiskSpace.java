@@ -56,7 +56,7 @@ public final class DiskSpace {
     private final Map<String, Claim> rejected = new ConcurrentHashMap<>();
     private final Map<Grantee, Claim> grants = new ConcurrentHashMap<>();
 
-    /** Of all directories, which may share a volume. */
+    /** The total for all directories, which may share a volume. */
     private final AtomicLong reserved = new AtomicLong();
 
     private volatile LongUnaryOperator floor = totalBytes -> 0;
@@ -128,7 +128,7 @@ public final class DiskSpace {
         });
     }
 
-    /** Returns whether an append would be rejected: any, or one as large as the last that was. */
+    /** Returns whether an append would be rejected, either of any size or as large as the last rejected one. */
     public boolean isLow(String logDir) {
         Claim last = rejected.get(logDir);
         long bytes = last != null && System.nanoTime() - last.atNanos() < REJECTED_NANOS

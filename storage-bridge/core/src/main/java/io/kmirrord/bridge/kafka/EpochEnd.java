@@ -6,23 +6,24 @@ import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /**
- * Finds the end of an epoch that is above every one in a mirrored log. A stock leader is never asked: its own epoch,
- * above all others, stands in its log. A leader under a fence has no such entry (hazards.md#empty-leader-epoch), and
- * may lead with less than a replica that comes back has, such as one that led, was cut and took higher epochs before
- * anybody fetched them (hazards.md#replica-that-missed-a-cut). Left without an answer that replica would shorten itself
- * to the end of the leader, wherever that lies, and ask again without a pause. Stateless.
+ * Finds the end offset of an epoch that is above every epoch in a mirrored log. An ordinary leader never gets such a request, because its
+ * own epoch, which is above all others, is in its log. A fenced leader has no such entry (hazards.md#empty-leader-epoch), and may have less
+ * data than a returning replica, such as a former leader that was truncated and then appended higher epochs that no follower fetched
+ * (hazards.md#replica-that-missed-a-cut). Without a result, that replica would truncate to the leader's log end offset, whatever it is, and
+ * repeat its request without backoff. Stateless.
  */
 final class EpochEnd {
     private EpochEnd() {}
 
     /**
-     * Returns what the entry would have made of the question: the highest epoch, which ends where the log does. In a log
-     * without epochs every epoch does. Empty for an epoch that is none.
+     * Returns the result that the missing entry would have produced: the highest epoch, which ends at the log end offset. In a log without
+     * epochs, every epoch ends there. Empty for an invalid epoch.
      *
-     * @param epoch one that was just requested of the log in vain
+     * @param epoch an epoch that the log has just failed to find
      */
     static Optional<OffsetAndEpoch> of(UnifiedLog log, int epoch) {
-        // First the end: of an append in between it is too low then, which only makes the replica fetch again.
+        // Read the end offset first. After a concurrent append it is then too low, which only makes the replica fetch
+        // again.
         long end = log.logEndOffset();
         Optional<Integer> highest = log.leaderEpochCache().latestEpoch();
         if (epoch < 0) {
@@ -32,7 +33,7 @@ final class EpochEnd {
             return Optional.of(new OffsetAndEpoch(end, epoch));
         }
         if (highest.get() >= epoch) {
-            return log.endOffsetForEpoch(epoch); // appended in between: the log knows now
+            return log.endOffsetForEpoch(epoch); // after a concurrent append, the log can find the epoch
         }
         return Optional.of(new OffsetAndEpoch(end, highest.get()));
     }

@@ -8,17 +8,16 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
 import scala.Option;
 
 /**
- * Drops an epoch-start entry that stands at the end of a mirrored log: of an epoch of this cluster, with no batch
- * behind it, it would make a follower ask its leader for an epoch that the leader does not know, for ever
- * (hazards.md#empty-leader-epoch). Stateless.
+ * Removes an epoch cache entry at the end of a mirrored log. An entry for one of this cluster's epochs that has no batch would make a
+ * follower indefinitely query its leader for an epoch that the leader does not know (hazards.md#empty-leader-epoch). Stateless.
  */
 final class EpochTrim {
     private EpochTrim() {}
 
     /**
-     * Waits until every append under way is done, and trims the partition's log.
+     * Waits until all in-flight appends have completed, and trims the partition's log.
      *
-     * @param fenced asked under the lock; false to wait only
+     * @param fenced evaluated under the lock; false to wait only
      */
     static void barrier(Partition partition, BooleanSupplier fenced) {
         Lock lock = BrokerMembers.lock(partition).writeLock();
@@ -34,8 +33,8 @@ final class EpochTrim {
     }
 
     /**
-     * A follower appends under the log's lock only, and records the epochs of its batches before it raises the end of
-     * the log: seen in between, they would be taken for entries with no batch behind them.
+     * A follower appends under the log's lock only, and records the epochs of its batches before it advances the log end offset. Between
+     * these two steps, the entries would be mistaken for entries without a batch.
      */
     private static void trim(UnifiedLog log) {
         synchronized (BrokerMembers.lock(log)) {

@@ -10,10 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a changed view in force: after the gate sees it, each partition concerned is locked and released once, so
- * that appends which began under the old view are done; then the view's offset is published. Few partitions are done
- * on the thread that publishes metadata, many on a thread of the bridge, since the broker waits for the first.
- * Called by one thread.
+ * Puts a changed view into force. After the gate sees the view, each affected partition is locked and unlocked once, so that appends that
+ * started under the old view have completed; then the view's offset is published. A few partitions are handled on the metadata publishing
+ * thread. Many are handled on a thread of the bridge, because the broker waits for the publishing thread. Called by one thread.
  */
 final class FenceBarrier {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.fence");
@@ -33,9 +32,9 @@ final class FenceBarrier {
     }
 
     /**
-     * Runs the passes in order, then says that the view of this offset is in force.
+     * Runs the passes in order, then publishes that the view at this offset is in force.
      *
-     * @param passes one per partition concerned
+     * @param passes one per affected partition
      */
     void bringInForce(long offset, List<Runnable> passes) {
         if (passes.size() <= MAX_INLINE && pending.get() == 0) {
@@ -54,7 +53,7 @@ final class FenceBarrier {
         });
     }
 
-    /** A pass takes the lock first: where it fails later, in a trim, the barrier has been reached all the same. */
+    /** A pass takes the lock first, so the barrier has been reached even if the pass later fails in a trim. */
     private static void runAll(List<Runnable> passes) {
         for (Runnable pass : passes) {
             try {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 record FenceEntry(String text, @Nullable Fence fence) {
 
-    /** Returns the phase of a partition; that of an unreadable fence is the one that lets nothing through. */
+    /** Returns the phase of a partition. For an unreadable fence, it is the phase that admits no writes. */
     Phase phaseOf(int partition) {
         return fence == null ? Phase.MIRRORING : fence.phaseOf(partition);
     }
@@ -27,7 +27,7 @@ record FenceEntry(String text, @Nullable Fence fence) {
         return phaseOf(partition) == Phase.STOPPED;
     }
 
-    /** Returns the first epoch of the block that the stop raised to, -1 if there was no stop. */
+    /** Returns the first epoch of the block to which the stop raised the leader epochs, or -1 if there was no stop. */
     int stopEpoch() {
         return fence == null ? -1 : fence.stopEpoch();
     }

@@ -8,7 +8,7 @@ import org.apache.kafka.image.publisher.MetadataPublisher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Follows the metadata log on a controller that is no broker. Called by the metadata loader. */
+/** Follows the metadata log on a controller that is not a broker. Called by the metadata loader. */
 final class FencePublisher implements MetadataPublisher {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.fence");
 
@@ -34,7 +34,7 @@ final class FencePublisher implements MetadataPublisher {
         }
     }
 
-    /** Holds nothing. */
+    /** There are no resources to release. */
     @Override
     public void close() {}
 }

@@ -19,11 +19,11 @@ record FenceTable(Map<Uuid, FenceEntry> entries) {
     }
 
     /**
-     * Reads the configuration of the fence resource. Values of unchanged text are taken over, since parsing 10,000
-     * of them takes tens of milliseconds of the thread that publishes metadata.
+     * Reads the configuration of the fence resource. Values with unchanged text are reused, because parsing 10,000 of them takes tens of
+     * milliseconds on the thread that publishes metadata.
      *
      * @param configs all keys of the resource
-     * @param problems takes one line per key or value that cannot be read
+     * @param problems receives one line per key or value that cannot be read
      */
     FenceTable read(Map<String, String> configs, List<String> problems) {
         Map<Uuid, FenceEntry> next = new HashMap<>(configs.size() * 2);
@@ -61,7 +61,7 @@ record FenceTable(Map<Uuid, FenceEntry> entries) {
         }
     }
 
-    /** Returns the topics whose fence appeared, vanished or has another text in the other table. */
+    /** Returns the topics whose fence was added, removed or changed in the other table. */
     Set<Uuid> changedIn(FenceTable other) {
         Set<Uuid> changed = new HashSet<>();
         entries.forEach((topicId, entry) -> {

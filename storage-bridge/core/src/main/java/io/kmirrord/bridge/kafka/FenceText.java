@@ -8,7 +8,7 @@ import io.kmirrord.bridge.wire.Phase;
 final class FenceText {
     private FenceText() {}
 
-    /** Names no command: whoever reads this writes an application, and a failover is not theirs to decide. */
+    /** Suggests no command, because the reader is an application developer, who does not decide on a failover. */
     static String refusal(String topic, FenceEntry fence) {
         return "topic '" + topic + "' is read-only in this cluster: mirror '" + fence.mirror()
                 + "' replicates it from another cluster. Write to that cluster; see docs/applications/clients.md of kmirrord";

@@ -36,7 +36,7 @@ public final class FenceView {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.fence");
     private static final ConfigResource RESOURCE = new ConfigResource(ConfigResource.Type.BROKER, Fence.RESOURCE_NAME);
 
-    /** Producer ids of a slot, as a power of two: see ProducerIdRange of the state machine. */
+    /** The number of producer ids in a slot, as a power of two: see ProducerIdRange of the state machine. */
     private static final int ID_SLOT_BITS = 40;
 
     private final RpoGate rpo = new RpoGate(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
@@ -54,14 +54,14 @@ public final class FenceView {
     FenceView() {}
 
     /**
-     * Returns the offset of the metadata log up to which the fences are in force here: seen by the gate, and every
-     * append that began before is done. -1 before the first image.
+     * Returns the metadata log offset up to which the fences are in force on this node: the gate sees them, and all earlier appends have
+     * completed. It is -1 before the first image.
      */
     public long viewOffset() {
         return viewOffset;
     }
 
-    /** Returns true if the last image could not be read: the fences here are those of an earlier one. */
+    /** Returns true if the last image could not be read, so that the fences are those of an earlier image. */
     public boolean isStale() {
         return stale;
     }
@@ -116,7 +116,7 @@ public final class FenceView {
         return holds.restricts();
     }
 
-    /** Returns the listeners and principals whose clients are sent to another cluster. */
+    /** Returns the listeners and principals whose clients are redirected to another cluster. */
     public Set<String> movedClients() {
         return holds.moved();
     }
@@ -150,7 +150,7 @@ public final class FenceView {
         return hold == null || hold.step() == Hold.Step.DRAINING ? null : FenceText.held(partition.topic(), hold);
     }
 
-    /** Returns whose logs of a partition of a mirrored topic are good, or null if that is not recorded (yet). */
+    /** Returns which replicas of a mirror partition have valid logs, or null if that is not recorded (yet). */
     public @Nullable KnownReplicas replicas(Uuid topicId, int partition) {
         return replicas.of(topicId, partition);
     }
@@ -193,8 +193,8 @@ public final class FenceView {
     }
 
     /**
-     * Returns whether another cluster gave out a producer id. Since its first mirror this cluster gives out ids of a slot that
-     * its sources do not use.
+     * Returns whether another cluster allocated a producer id. Since its first mirror, this cluster allocates ids from a slot that its
+     * sources do not use.
      *
      * @param producerId -1 for none
      */
@@ -235,7 +235,7 @@ public final class FenceView {
     }
 
     /**
-     * Takes over what an image says, for the gate to see at once.
+     * Loads an image, whose content the gate sees immediately.
      *
      * @return the topics whose fence, hold or RPO limit changed
      */
@@ -276,7 +276,7 @@ public final class FenceView {
         return topicId == null || topics.getTopic(topicId) == null ? null : topicId;
     }
 
-    /** Says that every append which began under an older view than this is done. */
+    /** Records that all appends that started under an older view have completed. */
     void inForce(long offset) {
         viewOffset = offset;
     }

@@ -45,7 +45,7 @@ final class ForgottenBatches {
                         offsets.put(id, offset);
                     }
                 }));
-        // The reset of a later leadership finds nothing, and must not replace the result of the first.
+        // The reset in a later leader epoch finds nothing, and must not replace the result of the first.
         if (!offsets.isEmpty()) {
             kept.put(log.topicPartition(), new Kept(offsets, clockMs.getAsLong() + KEEP_MS));
         }
@@ -57,7 +57,7 @@ final class ForgottenBatches {
         return found == null ? null : found.offsets().get(id);
     }
 
-    /** Frees what is older than {@link #KEEP_MS}. Cheap enough to call for every metadata image. */
+    /** Frees the entries that are older than {@link #KEEP_MS}. Cheap enough to call for every metadata image. */
     void expire() {
         long nowMs = clockMs.getAsLong();
         if (nowMs - sweptMs >= SWEEP_MS) {

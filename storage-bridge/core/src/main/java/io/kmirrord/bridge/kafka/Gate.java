@@ -17,15 +17,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The gate before every append at a leader, under the partition's read lock: whatever passed the first hook long ago
- * is decided anew by the fence of now (hazards.md#late-client-append). Thread-safe.
+ * The check before every append on a leader, under the partition's read lock. An append may have passed the first hook long ago, so it is
+ * checked again against the current fence (hazards.md#late-client-append). Thread-safe.
  */
 final class Gate {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.gate");
 
     private static final String LATE_WRITE = "a produce request that was in flight when the fence was applied";
 
-    /** Made beforehand, since the gate may fail for want of memory. Clients try again. */
+    /** Preallocated, because the gate may fail for lack of memory. Clients retry on this error. */
     private final RuntimeException undecided = new NotEnoughReplicasException(
             "the topic is mirrored, and the storage bridge failed to check a write: see the broker's log");
 
@@ -42,8 +42,8 @@ final class Gate {
     }
 
     /**
-     * Returns null to append; else a RuntimeException to throw, or a LogAppendInfo to answer with, instead. A topic with a
-     * fence is never appended to because something went wrong here.
+     * Returns null to allow the append; otherwise a RuntimeException to throw or a LogAppendInfo to return instead. A failure in this
+     * method never allows an append to a topic with a fence.
      */
     @Nullable
     Object decide(UnifiedLog log, Object records, int leaderEpoch, AppendOrigin origin) {
@@ -123,7 +123,7 @@ final class Gate {
             HookFailures.count(hook);
             LOG.error("{}: rejected a write because the fence check failed", log.topicPartition(), failure);
         } catch (Throwable t) {
-            return undecided; // without memory there is no line in the log
+            return undecided; // without memory, nothing can be logged
         }
         return undecided;
     }
@@ -146,10 +146,9 @@ final class Gate {
     }
 
     /**
-     * The coordinator gets the answer that its marker is written: it is done with this partition then, and neither side
-     * logs anything, whereas each exception that has the same effect costs an ERROR line here and another line there,
-     * once per refused transaction below TV2 (hazards.md#log-flood). Any other writer of a marker, such as an
-     * operator's tool, gets the error.
+     * Responds to the coordinator as if its marker were written. The coordinator is then done with this partition, and neither side logs
+     * anything. Any exception with the same effect would log an ERROR line on this broker and another line on the coordinator, for each
+     * rejected transaction below TV2 (hazards.md#log-flood). Any other writer of a marker, such as an operator's tool, gets the error.
      */
     private Object swallow(UnifiedLog log, String reason) {
         refusals.refused(log.topicPartition().topic(), "a transaction marker", reason);
@@ -158,7 +157,7 @@ final class Gate {
                 : new UnsupportedForMessageFormatException(reason);
     }
 
-    /** Returns what to throw instead of deleting a client's records, or null to delete them. */
+    /** Returns the exception to throw instead of deleting records for a client, or null to delete them. */
     @Nullable
     RuntimeException refuseDelete(UnifiedLog log) {
         MirroredPart part = fences.mirrored(log);
@@ -182,7 +181,7 @@ final class Gate {
             HookFailures.count(Hook.APPEND);
             LOG.error("{}: failed to remove the producer state of the mirrored records", log.topicPartition(), t);
             if (origin != AppendOrigin.CLIENT) {
-                return null; // a marker matches no batch; refusing it would make its coordinator spin
+                return null; // a marker matches no batch; rejecting it would make its coordinator spin
             }
             return new NotEnoughReplicasException(
                     "topic '" + log.topicPartition().topic()

@@ -9,24 +9,22 @@ enum GateDecision {
     /** Append. */
     PASS,
     /**
-     * Forget the producers of the mirrored part if this leadership did not yet (hazards.md#mirrored-producer-state),
-     * then append.
+     * Discard the producer state of the mirrored part, unless that was done in this leader epoch (hazards.md#mirrored-producer-state), then
+     * append.
      */
     RESET_AND_PASS,
-    /** POLICY_VIOLATION: the client gets this error, and does not try again. */
+    /** POLICY_VIOLATION: the client gets this error, and does not retry. */
     REFUSE,
-    /**
-     * NOT_ENOUGH_REPLICAS: producers try again unseen until the partition opens (hazards.md#producers-during-a-stop).
-     */
+    /** NOT_ENOUGH_REPLICAS: producers retry transparently until the partition opens (hazards.md#producers-during-a-stop). */
     DELAY,
     /**
-     * Answered as if the marker were written: the transaction coordinator goes on without asking again. Never a
-     * retriable error, which coordinators repeat without back-off.
+     * Respond as if the marker were written, so that the transaction coordinator continues without a retry. A retriable error is never
+     * used, because coordinators retry it without backoff.
      */
     SWALLOW;
 
     /**
-     * Decides.
+     * Returns the decision for an append.
      *
      * @param phase of the partition
      * @param origin CLIENT for records of producers, COORDINATOR for transaction markers

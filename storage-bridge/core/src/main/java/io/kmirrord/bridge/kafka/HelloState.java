@@ -4,7 +4,7 @@ package io.kmirrord.bridge.kafka;
 import io.kmirrord.bridge.wire.Response;
 import java.util.Set;
 
-/** State of a node for HELLO, linked or not: no type of the broker shows here. Thread-safe. */
+/** The state of a node for HELLO, whether or not it is linked. This interface uses no broker types. Thread-safe. */
 public interface HelloState {
     String clusterId();
 
@@ -12,9 +12,9 @@ public interface HelloState {
 
     Set<Response.Role> roles();
 
-    /** The metadata holds at least one fence, or it cannot be known. */
+    /** Returns true if the metadata contains at least one fence, or if that cannot be determined. */
     boolean fenceWanted();
 
-    /** The view of the fences follows the metadata log. */
+    /** Returns whether the view of the fences follows the metadata log. */
     boolean fenceFollowed();
 }

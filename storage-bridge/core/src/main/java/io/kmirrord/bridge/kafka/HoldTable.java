@@ -16,7 +16,7 @@ import org.apache.kafka.common.Uuid;
  * The holds of the cluster at one metadata offset. Immutable.
  *
  * @param restricts whether any of them has an effect
- * @param moved the listeners and principals whose clients are sent to another cluster
+ * @param moved the listeners and principals whose clients are redirected to another cluster
  */
 record HoldTable(Map<Uuid, Hold> holds, boolean restricts, Set<String> moved) {
     static final HoldTable EMPTY = new HoldTable(Map.of(), false, Set.of());
@@ -24,7 +24,7 @@ record HoldTable(Map<Uuid, Hold> holds, boolean restricts, Set<String> moved) {
     /**
      * Reads the configuration of the fence resource.
      *
-     * @param problems takes one line per key or value that cannot be read
+     * @param problems receives one line per key or value that cannot be read
      */
     static HoldTable read(Map<String, String> configs, Predicate<Uuid> exists, List<String> problems) {
         Map<Uuid, Hold> holds = new HashMap<>();

@@ -5,13 +5,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Methods that the code woven into the broker calls. No type of the broker shows here, so that this interface loads in any
- * JVM. Thread-safe. Except for the refusals that are returned, nothing is thrown into the broker: the caller catches.
- * What a target does not implement lets the broker go on as if the bridge were not there.
+ * The methods that the woven code in the broker calls. This interface uses no broker types, so that it loads in any JVM. Thread-safe. Apart
+ * from the rejections that are returned, no exception reaches the broker, because the caller catches them. A method that a target does not
+ * implement lets the broker continue unchanged.
  */
 public interface HookTarget {
 
-    /** The node is being built: first of all captures, on every node. */
+    /** Called while the node is being constructed. It is the first capture on every node. */
     void sharedServerBuilt(Object sharedServer);
 
     default void replicaManagerBuilt(Object replicaManager) {}
@@ -44,7 +44,7 @@ public interface HookTarget {
      * Before the broker handles any request, on a request thread.
      *
      * @param apis the KafkaApis
-     * @return true if the request has been dealt with
+     * @return true if the request has been handled
      */
     default boolean turnsAway(Object apis, Object request) {
         return false;
@@ -60,10 +60,10 @@ public interface HookTarget {
     }
 
     /**
-     * Takes a request for producer ids that may carry calls of another node's bridge; on a request thread of the controller.
+     * Handles a request for producer ids that may carry calls of another node's bridge; on a request thread of the controller.
      *
      * @param request the AllocateProducerIdsRequestData
-     * @return null to let Kafka answer it, else a future of the AllocateProducerIdsResponseData
+     * @return null to let Kafka respond, otherwise a future of the AllocateProducerIdsResponseData
      */
     default @Nullable Object controllerCalled(Object request) {
         return null;
@@ -80,9 +80,9 @@ public interface HookTarget {
      *
      * @param log the UnifiedLog
      * @param records the MemoryRecords
-     * @param leaderEpoch of the leadership that appends
+     * @param leaderEpoch of the leader that appends
      * @param origin an AppendOrigin
-     * @return null to append; else a RuntimeException to throw, or the LogAppendInfo to answer with, instead
+     * @return null to append; otherwise a RuntimeException to throw or the LogAppendInfo to return instead
      */
     default @Nullable Object beforeAppend(Object log, Object records, int leaderEpoch, Object origin) {
         return null;
@@ -97,10 +97,10 @@ public interface HookTarget {
     }
 
     /**
-     * Answers where an epoch ends that a log does not know.
+     * Returns the end of an epoch that the log does not know.
      *
      * @param log the UnifiedLog
-     * @return an OffsetAndEpoch; empty to leave the question unanswered
+     * @return an OffsetAndEpoch; empty to keep Kafka's empty result
      */
     default Optional<?> endOfUnknownEpoch(Object log, int epoch) {
         return Optional.empty();
@@ -119,7 +119,7 @@ public interface HookTarget {
     /**
      * Returns the id of the fetcher thread for a TopicPartition; under the lock of the AbstractFetcherManager.
      *
-     * @param id what the broker chose
+     * @param id the id that the broker chose
      */
     default int fetcherId(Object manager, Object topicPartition, int id) {
         return id;
@@ -142,13 +142,13 @@ public interface HookTarget {
      */
     default void logDirsDescribed(Object replicaManager, Object partitions, Object results) {}
 
-    /** After a replica moved to another log dir took the place of the old one. */
+    /** After a replica that moved to another log directory has replaced the old one. */
     default void logSwapped(Object partition) {}
 
     /**
-     * Before a log start is raised; returns what to throw instead, or null to go on. A client's DeleteRecords comes
-     * here under the partition's read lock, so that the fence of now decides, and the log exists: a request may have
-     * waited while its partition was being made, or fenced (hazards.md#late-client-append).
+     * Before the log start offset is raised; returns the exception to throw instead, or null to continue. A client's DeleteRecords reaches
+     * this hook under the partition's read lock, so the current fence decides and the log exists. A request may have waited while its
+     * partition was being created or fenced (hazards.md#late-client-append).
      *
      * @param reason the LogStartOffsetIncrementReason
      */
@@ -157,13 +157,12 @@ public interface HookTarget {
     }
 
     /**
-     * Corrects the last stable offset that a log's transaction index gets for an aborted transaction. Kafka leaves out
-     * all transactions of the same producer, and not only the one that ended. The two differ where a replica appends
-     * several transactions at a time, as every follower and every mirror does: readers then skip the entries of the
-     * transactions that follow, and applications get their records.
+     * Corrects the last stable offset that a log's transaction index gets for an aborted transaction. Kafka excludes all transactions of
+     * the same producer, and not only the one that ended. The two differ if a replica appends several transactions at a time, as every
+     * follower and every mirror does: readers then skip the entries of the transactions that follow, and applications get their records.
      *
      * @param completedTransaction the CompletedTxn
-     * @param stableOffset what the broker found
+     * @param stableOffset the offset that the broker computed
      */
     default long stableOffset(Object completedTransaction, long stableOffset) {
         return stableOffset;
@@ -173,14 +172,14 @@ public interface HookTarget {
      * Returns the first offset that the log cleaner must neither compact nor use to remove older records; on a cleaner thread.
      *
      * @param log the UnifiedLog
-     * @param offset what the broker found
+     * @param offset the offset that the broker computed
      */
     default long uncleanableOffset(Object log, long offset) {
         return offset;
     }
 
     /**
-     * Before a segment is uploaded to tiered storage; returns what to throw instead, or null to continue.
+     * Before a segment is uploaded to tiered storage; returns the exception to throw instead, or null to continue.
      *
      * @param segment the LogSegment
      * @param end the base offset of the next segment
@@ -202,8 +201,8 @@ public interface HookTarget {
      *
      * @param replicaManager the ReplicaManager
      * @param entries scala Map of TopicIdPartition to records
-     * @param callback scala Function1 that takes the answers
-     * @return null to go on with the request as it is
+     * @param callback scala Function1 that takes the responses
+     * @return null to continue with the request unchanged
      */
     default @Nullable ProduceSplit beforeProduce(Object replicaManager, Object entries, Object callback) {
         return null;
@@ -212,8 +211,8 @@ public interface HookTarget {
     /**
      * A produce request with fenced partitions, or with a delayed response.
      *
-     * @param entries what is left of the request; null if nothing is, and the hook sends the response
-     * @param callback takes the answers of what is left and adds the refusals
+     * @param entries the remaining partitions of the request; null if none remain, in which case the hook sends the response
+     * @param callback takes the responses for the remaining partitions and adds the rejections
      */
     record ProduceSplit(@Nullable Object entries, Object callback) {}
 }

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 import scala.Option;
 
 /**
- * Follows the metadata log: the fences before a broker applies an image, so that the gate knows a fence before the
- * broker leads a partition of it, and the listeners after. Called by the thread that publishes metadata.
+ * Follows the metadata log. It loads the fences before a broker applies an image, so that the gate knows a fence before the broker leads
+ * one of its partitions, and notifies the listeners afterwards. Called by the thread that publishes metadata.
  */
 final class ImageFollower {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.fence");
@@ -39,8 +39,8 @@ final class ImageFollower {
     }
 
     /**
-     * On a node that is not a broker, installs a publisher of our own as soon as there is a loader to take it. A
-     * broker is followed by the hook instead: among publishers there is no order.
+     * On a node that is not a broker, installs the bridge's own publisher as soon as the metadata loader exists. A broker uses the hook
+     * instead, because publishers have no defined order.
      */
     void followWithoutBroker() {
         if (node.roles().contains(Response.Role.BROKER)) {
@@ -66,8 +66,8 @@ final class ImageFollower {
     }
 
     /**
-     * Returns the image that the broker is applying, null between two. On the thread that applies it only: followers
-     * are made there.
+     * Returns the image that the broker is applying, or null between images. Call it only on the applying thread, which is where replicas
+     * become followers.
      */
     @Nullable
     MetadataImage imageBeingApplied() {
@@ -116,7 +116,7 @@ final class ImageFollower {
         }
     }
 
-    /** The fence is read anew: a pass that waited must not trim a partition that was opened in the meantime. */
+    /** Reads the fence again, because a delayed pass must not trim a partition that has been opened in the meantime. */
     private void pass(Partition partition, Uuid topicId) {
         EpochTrim.barrier(partition, () -> {
             MirroredPart part = node.fences().mirrored(topicId, partition.partitionId());

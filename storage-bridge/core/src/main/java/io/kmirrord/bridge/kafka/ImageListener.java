@@ -8,8 +8,8 @@ import org.apache.kafka.image.MetadataImage;
 public interface ImageListener {
 
     /**
-     * Called after a node applied an image: on a broker after leaders and followers were made, elsewhere by a
-     * publisher of the bridge. On the thread that publishes metadata: must neither block nor throw.
+     * Called after a node has applied an image: on a broker after the leader and follower transitions, and on other nodes by the bridge's
+     * publisher. Runs on the thread that publishes metadata, so it must neither block nor throw.
      */
     void onImage(MetadataDelta delta, MetadataImage image);
 }

@@ -13,17 +13,17 @@ import org.apache.kafka.metadata.PartitionRegistration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicas of one partition of a mirrored topic whose logs are good, as the metadata log holds them
- * (hazards.md#returning-replica). A replica is trusted from the start of the mirror, or from when it was first in sync
- * after it had been assigned; before that it is joining, and whatever it brings along from an earlier life is not to be
- * relied on. A replica that misses a truncation is joining again, but keeps its log below that offset. Immutable.
+ * The replicas of a mirror partition whose logs are valid, as stored in the metadata log (hazards.md#returning-replica). A replica is
+ * trusted from the start of the mirror, or from when it first joins the ISR after its assignment. Until then it is joining, and any log
+ * that it has from an earlier assignment is unreliable. A replica that misses a truncation is joining again, but keeps its log below that
+ * offset. Immutable.
  *
  * @param since for each replica the leader epoch at which it was found to be joining, or {@link #TRUSTED}
- * @param missed for the joining replicas that may keep a part of their log, ascending by epoch and offset. A list is dropped unless it
- *     ends with the replica's epoch in {@code since}, because an older controller changes only that
+ * @param missed for the joining replicas that may keep a part of their log, ascending by epoch and offset. A list is dropped unless it ends
+ *     with the replica's epoch in {@code since}, because an older controller changes only that
  */
 public record KnownReplicas(SortedMap<Integer, Integer> since, SortedMap<Integer, List<Missed>> missed) {
-    /** Stands for the epoch of a replica that is not joining any more. */
+    /** The placeholder for the epoch of a replica that is no longer joining. */
     public static final int TRUSTED = -1;
 
     /** Older ones are merged, which only makes a replica truncate more. */
@@ -49,7 +49,7 @@ public record KnownReplicas(SortedMap<Integer, Integer> since, SortedMap<Integer
         this(since, new TreeMap<>());
     }
 
-    /** Returns what holds of a partition that was just created or was never mirrored before: all are trusted. */
+    /** Returns the record for a partition that was just created or was never mirrored before, in which all replicas are trusted. */
     public static KnownReplicas allOf(Iterable<Integer> replicas) {
         SortedMap<Integer, Integer> since = new TreeMap<>();
         replicas.forEach(replica -> since.put(replica, TRUSTED));
@@ -57,9 +57,9 @@ public record KnownReplicas(SortedMap<Integer, Integer> since, SortedMap<Integer
     }
 
     /**
-     * Returns what follows from the present assignment. A replica that left is forgotten: when it comes back, it joins.
+     * Returns the record for the current assignment. A removed replica is dropped, so it is joining if it is assigned again.
      *
-     * @param present what is known so far, null if nothing is
+     * @param present the current record, or null if there is none
      */
     public static KnownReplicas next(@Nullable KnownReplicas present, PartitionRegistration now) {
         if (present == null) {
@@ -120,7 +120,7 @@ public record KnownReplicas(SortedMap<Integer, Integer> since, SortedMap<Integer
     /** Decisions on the log of a replica that becomes a follower. */
     public enum Verdict {
         KEEP,
-        /** As {@link #KEEP}, whatever the metadata still says: it is in sync, or may be needed as a leader. */
+        /** As {@link #KEEP}, regardless of what the metadata still records: the replica is in sync, or may be needed as a leader. */
         KEEP_AS_GOOD,
         /** Only the log below {@link #validEnd} is valid. */
         TRUNCATE
@@ -129,10 +129,9 @@ public record KnownReplicas(SortedMap<Integer, Integer> since, SortedMap<Integer
     /**
      * Decides on the log of a replica that becomes a follower.
      *
-     * @param known what the metadata says of the partition, null if nothing
+     * @param known the partition's record in the metadata, or null if there is none
      * @param now the partition in the same metadata
-     * @param goodSince leader epoch at which this very log was empty or good, {@link #TRUSTED} if it is not known to
-     *     have been
+     * @param goodSince leader epoch at which this log instance was empty or valid, {@link #TRUSTED} if no such epoch is known
      */
     static Verdict judge(@Nullable KnownReplicas known, PartitionRegistration now, int replica, int goodSince) {
         Integer since = known == null ? Integer.valueOf(TRUSTED) : known.since.get(replica);
@@ -142,7 +141,7 @@ public record KnownReplicas(SortedMap<Integer, Integer> since, SortedMap<Integer
         if (contains(now.isr, replica) || contains(now.elr, replica) || contains(now.lastKnownElr, replica)) {
             return Verdict.KEEP_AS_GOOD;
         }
-        // Without a leader there is nobody to copy from, and this log may be all that is left.
+        // Without a leader there is no replica to fetch from, and this log may be the only one left.
         boolean nobodyElse = now.leader < 0 || now.leader == replica;
         int joined = since == null ? now.leaderEpoch : since;
         return nobodyElse || goodSince >= joined ? Verdict.KEEP : Verdict.TRUNCATE;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 record KnownReplicasTable(Map<Chunk, Value> values) {
     static final KnownReplicasTable EMPTY = new KnownReplicasTable(Map.of());
 
-    /** A stored value and what it says; nothing if it cannot be read. */
+    /** A stored value and its parsed content, which is empty if the value cannot be read. */
     record Value(String text, @Nullable String missed, Map<Integer, KnownReplicas> partitions) {}
 
     KnownReplicasTable {
@@ -24,16 +24,16 @@ record KnownReplicasTable(Map<Chunk, Value> values) {
     }
 
     /**
-     * Reads the configuration of the fence resource; values of unchanged text are taken over.
+     * Reads the configuration of the fence resource; values with unchanged text are reused.
      *
-     * @param problems takes one line per key or value that cannot be read
+     * @param problems receives one line per key or value that cannot be read
      */
     KnownReplicasTable read(Map<String, String> configs, List<String> problems) {
         Map<Chunk, Value> next = new HashMap<>();
         configs.forEach((key, text) -> {
             Chunk orphan = Chunk.parse(MissedTruncationsText.CONFIG_PREFIX, key);
             if (orphan != null && !configs.containsKey(orphan.key())) {
-                // An older controller has deleted the topic. Listing the chunk has the key removed.
+                // An older controller has deleted the topic. Listing the chunk causes the key to be removed.
                 next.put(orphan, new Value("", text, Map.of()));
             }
             if (!key.startsWith(KnownReplicasText.CONFIG_PREFIX)) {
@@ -64,7 +64,7 @@ record KnownReplicasTable(Map<Chunk, Value> values) {
         }
     }
 
-    /** Returns what is known of a partition, null if nothing is. */
+    /** Returns the record of a partition, or null if there is none. */
     @Nullable
     KnownReplicas of(Uuid topicId, int partition) {
         Value value = values.get(Chunk.of(topicId, partition));

@@ -30,7 +30,7 @@ public final class KnownReplicasText {
             return new Chunk(topicId, partition / PARTITIONS_PER_KEY);
         }
 
-        /** Returns the first partition whose replicas lie there. */
+        /** Returns the first partition of this chunk. */
         public int firstPartition() {
             return number * PARTITIONS_PER_KEY;
         }
@@ -39,7 +39,7 @@ public final class KnownReplicasText {
             return CONFIG_PREFIX + topicId + "." + number;
         }
 
-        /** Returns the chunk of a key, or null if it is none of these. */
+        /** Returns the chunk of a key, or null if it is not such a key. */
         static @Nullable Chunk parse(String key) {
             return parse(CONFIG_PREFIX, key);
         }

@@ -6,7 +6,7 @@ import org.apache.kafka.storage.internals.log.CompletedTxn;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.jspecify.annotations.Nullable;
 
-/** Adapter between the hooks and a broker line. Stateless, thread-safe. */
+/** Adapter between the hooks and a Kafka version. Stateless, thread-safe. */
 public interface LogLine {
     /** The number of bytes after its offset that are searched for the mark. One ABORT marker takes 78 bytes. */
     int MARK_SEARCH_BYTES = 1 << 20;
@@ -18,8 +18,8 @@ public interface LogLine {
     long markerOffset(CompletedTxn transaction);
 
     /**
-     * Returns the time stamp of the mark (the first control batch without a producer id) if nothing but control
-     * batches stands between it and this offset, else {@link Long#MAX_VALUE}: then it is unknown.
+     * Returns the timestamp of the mark (the first control batch without a producer id) if there are only control batches between it and
+     * this offset. Otherwise the timestamp is unknown, and the result is {@link Long#MAX_VALUE}.
      */
     long markTimestamp(UnifiedLog log, long offset);
 

@@ -41,9 +41,9 @@ record MirroredPart(FenceEntry fence, int partition, int leaderEpoch) {
     }
 
     /**
-     * Returns true if the epochs of the log are the source's alone, so that an entry of this cluster's own is dropped.
-     * Not while PREPARING: the log still holds local epochs, and a follower with a newer one than the leader's newest
-     * entry would repeat its request indefinitely (hazards.md#empty-leader-epoch).
+     * Returns true if the log contains only the source's epochs, so that an entry for one of this cluster's epochs is dropped. It is false
+     * while PREPARING: the log still holds local epochs, and a follower with a newer one than the leader's newest entry would repeat its
+     * request indefinitely (hazards.md#empty-leader-epoch).
      */
     boolean hasSourceEpochsOnly() {
         return phase() == Phase.MIRRORING || phase() == Phase.STOPPING;

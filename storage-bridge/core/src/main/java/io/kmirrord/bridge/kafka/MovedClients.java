@@ -18,7 +18,7 @@ import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.server.log.remote.storage.RemoteLogManagerConfig;
 
-/** Sends running clients to the other cluster, and admits those that come from it (hazards.md#moving-clients). Thread-safe. */
+/** Redirects running clients to the other cluster, and admits those that come from it (hazards.md#moving-clients). Thread-safe. */
 final class MovedClients {
     /** The first version of Metadata that can carry REBOOTSTRAP_REQUIRED (KIP-1102). */
     private static final short REBOOTSTRAP_VERSION = 13;
@@ -60,7 +60,7 @@ final class MovedClients {
         this.movable = movable;
     }
 
-    /** Returns true if the request was dealt with, and the broker must not handle it. */
+    /** Returns true if the request was handled, and the broker must not process it. */
     boolean turnsAway(Object kafkaApis, Object request) {
         Set<String> moved = fences.movedClients();
         if (moved.isEmpty()) {
@@ -113,8 +113,8 @@ final class MovedClients {
     }
 
     /**
-     * Has a member that joined its group on another cluster join again. Synced offsets leave a group of the classic type,
-     * for which the coordinator returns the fatal GROUP_ID_NOT_FOUND.
+     * Makes a member rejoin if it joined its group on another cluster. Synced offsets leave a group of the classic type, for which the
+     * coordinator returns the fatal GROUP_ID_NOT_FOUND.
      */
     CompletableFuture<ConsumerGroupHeartbeatResponseData> rejoining(
             ConsumerGroupHeartbeatRequestData request, CompletableFuture<ConsumerGroupHeartbeatResponseData> response) {

@@ -42,7 +42,7 @@ final class MovedCommits {
         }
     }
 
-    /** The last producer of each slot that committed here. Every commit can write to it, so it has no lock. */
+    /** The last producer of each slot that committed on this broker. Every commit can write to it, so it has no lock. */
     private final AtomicReferenceArray<@Nullable Producer> local = new AtomicReferenceArray<>(MAX_LOCAL_PRODUCERS);
 
     /** @param stillMirrored whether a producer id is known to write to a partition that is still fenced */

@@ -13,16 +13,16 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adapter between the operations on partitions and a broker line: the package of the record classes, the arguments of the append at the
+ * Adapter between the operations on partitions and a Kafka version: the package of the record classes, the arguments of the append at the
  * leader, the shape of an epoch entry, the log manager. Stateless, thread-safe.
  */
 public interface PartitionLine {
 
     /**
-     * Appends whole batches as a follower would, offsets and all else unchanged. The caller holds the partition's
-     * future-log monitor and its read lock, in this order.
+     * Appends whole batches as a follower would, with offsets and all other fields unchanged. The caller holds the partition's future-log
+     * monitor and its read lock, in this order.
      *
-     * @param batches read from position to limit without a copy; a direct buffer is written from where it is
+     * @param batches read from position to limit without a copy; a direct buffer is written in place
      * @param leaderEpoch batches of a higher epoch are left out
      * @return bytes appended
      */
@@ -31,8 +31,8 @@ public interface PartitionLine {
     /**
      * Reads from the local log, up to its end.
      *
-     * @return batches from the one that holds the offset on (the next one if none does); the first one is whole
-     *     whatever its size, the last one may be cut; empty at the end of the log
+     * @return batches starting with the one that contains the offset (or the next one if none does); the first batch is complete regardless
+     *     of its size, and the last one may be partial; empty at the end of the log
      */
     ByteBuffer read(UnifiedLog log, long offset, int maxBytes) throws IOException;
 
@@ -45,7 +45,7 @@ public interface PartitionLine {
     /** Returns the entries of the log's epoch cache, oldest first. */
     List<EpochEntry> epochs(UnifiedLog log);
 
-    /** Returns, in order, the last entry below an epoch, the first entry from it on, and the log's last entry. */
+    /** Returns, in order, the last entry below an epoch, the first entry at or above it, and the log's last entry. */
     List<EpochEntry> epochsAround(UnifiedLog log, int epoch);
 
     /** Returns the log cleaner, or null if the broker runs without one. */

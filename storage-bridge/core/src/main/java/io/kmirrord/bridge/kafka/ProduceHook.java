@@ -26,9 +26,9 @@ import scala.jdk.javaapi.CollectionConverters;
 import scala.runtime.BoxedUnit;
 
 /**
- * The first hook on produce requests: answers fenced partitions with a text that helps, keeps them from the
- * transaction coordinator, acknowledges {@link Retries}, and lets the rest of a mixed request go on. The gate behind it is
- * what holds. Thread-safe.
+ * The first hook on produce requests. It rejects fenced partitions with a helpful message, keeps them from reaching the transaction
+ * coordinator, acknowledges {@link Retries}, and lets the rest of a mixed request continue. The gate that follows it is what enforces the
+ * fence. Thread-safe.
  */
 final class ProduceHook {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.fence");
@@ -164,7 +164,10 @@ final class ProduceHook {
                 : null;
     }
 
-    /** Returns the response to a batch that the log already has, or null. Whatever its acks, it gets those of acks=all. */
+    /**
+     * Returns the response to a batch that the log already has, or null. The batch is treated as acks=all, regardless of the request's
+     * acks.
+     */
     private @Nullable PartitionResponse retried(Option<Partition> local, Uuid topicId, Object records) {
         Option<UnifiedLog> led = local.isEmpty() ? Option.empty() : local.get().leaderLogIfLocal();
         if (led.isEmpty() || !led.get().topicId().equals(Optional.of(topicId))) {
@@ -186,8 +189,8 @@ final class ProduceHook {
     }
 
     /**
-     * Returns whether the producer wrote to another cluster before: clients that list both clusters come here when the source dies,
-     * minutes before the failover. They try again until then, so that nothing they hold is lost.
+     * Returns whether the producer previously wrote to another cluster. Clients that list both clusters connect to this one when the source
+     * fails, minutes before the failover. They retry until then, so that none of their buffered records is lost.
      */
     private boolean hasMoved(Object records) {
         try {
@@ -203,7 +206,7 @@ final class ProduceHook {
     }
 
     /**
-     * A request by name may carry the zero id while the partition is there: then the partition knows its id
+     * A request by topic name may carry the zero id although the partition exists. The id is then taken from the partition
      * (hazards.md#late-client-append).
      */
     private static Uuid topicId(ReplicaManager replicaManager, TopicIdPartition partition) {

@@ -11,19 +11,19 @@ import org.apache.kafka.storage.internals.log.ProducerStateManager;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /**
- * Forgets what producers wrote in the mirrored part of a log (hazards.md#mirrored-producer-state), in memory and
- * idempotent. A batch that is remembered makes the leader take a new batch of the same producer id, epoch and sequence
- * for a repetition: the client gets "stored" and its record is nowhere.
+ * Discards the producer state of the mirrored part of a log (hazards.md#mirrored-producer-state). It works in memory and is idempotent. A
+ * cached batch makes the leader treat a new batch with the same producer id, epoch and sequence as a duplicate: the client gets an
+ * acknowledgement, but its record is not stored.
  *
- * <p>Below the mark nothing may be remembered, at or above it everything must (hazards.md#lost-local-producer-state):
- * so entries are cleaned batch by batch, and forgotten when no batch is left. Producers with an open transaction stay:
- * it began above the mark, since a stop aborts all others.
+ * <p>No batch below the mark may stay cached, and every batch at or above it must (hazards.md#lost-local-producer-state). Entries are
+ * therefore cleaned batch by batch, and removed when no batch is left. Producers with an open transaction are kept: the transaction started
+ * above the mark, because a stop aborts all others.
  *
- * <p>Entries that remember no batch (the markers of transaction version 2 clear them) cannot be distinguished by offset.
- * They are distinguished by time: the mark is stamped not before the newest such entry of the mirrored part
- * ({@link #newestMarkerTimestamp}), so what is not newer than the mark is of the mirrored part, or is a local producer that
- * loses nothing but the memory of its last epoch, which the verification of transactions covers. If the stop wrote
- * no mark, or it cannot be read any more, the time at which the replica first missed it counts instead.
+ * <p>Entries without a cached batch (the markers of transaction version 2 clear the batches) cannot be classified by offset, so they are
+ * classified by time. The mark's timestamp is not earlier than the newest such entry of the mirrored part ({@link #newestMarkerTimestamp}).
+ * An entry that is not newer than the mark therefore belongs either to the mirrored part, or to a local producer that loses only its last
+ * epoch, which transaction verification covers. If the stop wrote no mark, or the mark can no longer be read, the time at which the replica
+ * first found it missing is used instead.
  */
 public final class ProducerReset {
     private ProducerReset() {}
@@ -32,14 +32,14 @@ public final class ProducerReset {
      * Result of a reset.
      *
      * @param mark first offset that is not mirrored
-     * @param forgotten number of producers forgotten
-     * @param trimmed number of producers that lost batches and stay
+     * @param forgotten number of producers removed
+     * @param trimmed number of producers that lost batches but were kept
      */
     record Outcome(long mark, int forgotten, int trimmed) {}
 
     /**
-     * Returns the newest time stamp of the producers of a log that remember no batch, -1 if there is none: the least that
-     * the mark may carry. It is that of a marker, thus of a broker's clock, and never what a client put into its records.
+     * Returns the newest timestamp among a log's producers that have no cached batch, or -1 if there is none. This is the minimum timestamp
+     * for the mark. It comes from a marker, and thus from a broker's clock, never from a client's records.
      */
     public static long newestMarkerTimestamp(UnifiedLog log) {
         synchronized (BrokerMembers.lock(log)) {
@@ -52,13 +52,13 @@ public final class ProducerReset {
     }
 
     /**
-     * Separates mirrored producer state from local state. Where a value is not known exactly, it is too high.
+     * Separates mirrored producer state from local state. A value that is not known exactly is overestimated.
      *
      * @param offset first offset that is not mirrored
      * @param timestamp not before any mirrored marker, in milliseconds
      */
     record Boundary(long offset, long timestamp) {
-        /** Finds it in the log of an open partition, whose lock is held. The replica must have all mirrored records. */
+        /** Finds the boundary in the log of an open partition, whose lock is held. The replica must have all mirrored records. */
         static Boundary of(UnifiedLog log, MirroredPart part, LogLine line) {
             long end = part.endOffset(log);
             Optional<Boundary> saved = ReplicaNote.BOUNDARY

@@ -42,7 +42,7 @@ public final class ProducerScan implements AutoCloseable {
         this.scratch = log.dir().toPath().resolve("kmirrord-scan");
     }
 
-    /** Scans if that takes long. A failure, as when a segment is deleted, is logged and leaves the scan to Kafka. */
+    /** Runs the scan if it would take long. A failure, as when a segment is deleted, is logged and leaves the scan to Kafka. */
     public void run() {
         try {
             rebuild();

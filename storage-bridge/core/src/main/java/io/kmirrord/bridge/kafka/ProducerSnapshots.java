@@ -24,10 +24,10 @@ import org.slf4j.LoggerFactory;
 public final class ProducerSnapshots {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.snapshots");
 
-    /** Least log bytes between two snapshots, so that their cost follows the throughput and not the partition count. */
+    /** The minimum log bytes between two snapshots, so that their cost follows the throughput and not the partition count. */
     private static final int MIN_BYTES = 1 << 20;
 
-    /** A snapshot has 46 bytes for each producer, so it stays below 5% of what it spares Kafka to read. */
+    /** A snapshot has 46 bytes for each producer, so it stays below 5% of the bytes that it saves Kafka from reading. */
     private static final long MIN_BYTES_PER_PRODUCER = 1 << 10;
 
     private final Executor flusher =

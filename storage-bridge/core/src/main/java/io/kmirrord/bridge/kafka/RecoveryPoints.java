@@ -12,7 +12,7 @@ import scala.Option;
 
 /**
  * Truncates logs so that no checkpointed recovery point stays above a log end (hazards.md#stale-recovery-point). Kafka rewrites the
- * checkpoint of the whole log directory for each truncation, so a failback would take time by the square of its partitions. Thread-safe.
+ * checkpoint of the whole log directory for each truncation, so a failback would take time quadratic in its partition count. Thread-safe.
  */
 public final class RecoveryPoints {
     private final BrokerNode node;

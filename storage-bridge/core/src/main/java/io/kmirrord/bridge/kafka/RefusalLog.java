@@ -8,8 +8,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a refusal is worth a line: one per topic and minute, with the count since the last
- * (hazards.md#log-flood: a forgotten producer tries 50,000 times a second). Thread-safe.
+ * Rate-limits the logging of rejections to one line per topic and minute, with the count since the last line (hazards.md#log-flood: a
+ * forgotten producer retries 50,000 times a second). Thread-safe.
  */
 final class RefusalLog {
     static final long WINDOW_MS = 60_000;
@@ -27,11 +27,11 @@ final class RefusalLog {
     }
 
     /**
-     * Counts refusals.
+     * Counts a rejection.
      *
-     * @param what is refused, such as {@code produce}
+     * @param what the rejected operation, such as {@code produce}
      * @param clientId of the last client, null if not known
-     * @param nowMs time on any clock that grows
+     * @param nowMs time on any monotonic clock
      * @return the line to log, or null
      */
     @Nullable

@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs what the hooks refuse. Thread-safe. */
+/** Logs the rejections of the hooks. Thread-safe. */
 final class Refusals {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.fence");
 
@@ -18,9 +18,9 @@ final class Refusals {
     private final RefusalLog lines = new RefusalLog();
 
     /**
-     * Makes a log.
+     * Creates a log.
      *
-     * @param clockMs milliseconds of a clock that grows
+     * @param clockMs a monotonic clock, in milliseconds
      */
     Refusals(LogLine line, LongSupplier clockMs) {
         this.line = line;
@@ -44,9 +44,9 @@ final class Refusals {
     }
 
     /**
-     * Logs a refusal. Whatever goes wrong with the line, the refusal stands.
+     * Logs a rejection. The rejection applies even if logging fails.
      *
-     * @param what is refused, such as {@code a produce request}
+     * @param what the rejected operation, such as {@code a produce request}
      * @return the reason
      */
     String refused(String topic, String what, String reason) {

@@ -106,7 +106,7 @@ final class RejectedBatches {
         }
     }
 
-    /** Frees what is older than {@link #KEEP_MS}. Cheap enough to call for every metadata image. */
+    /** Frees the entries that are older than {@link #KEEP_MS}. Cheap enough to call for every metadata image. */
     void expire() {
         long nowMs = clockMs.getAsLong();
         if (nowMs - sweptMs >= KEEP_MS) {

@@ -12,9 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes sure that an open partition was reset before it takes an append: once per log instance, leadership and
- * generation. The instance counts because a log may be replaced without a leadership change (another log dir).
- * Thread-safe.
+ * Makes sure that an open partition was reset before it accepts an append: once per log instance, leader epoch and generation. The instance
+ * counts because a log may be replaced without a leadership change (another log dir). Thread-safe.
  */
 final class ResetKeeper {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.reset");
@@ -41,7 +40,7 @@ final class ResetKeeper {
         }
     }
 
-    /** Resets the log unless this was done. Costs one map look-up where it was. */
+    /** Resets the log unless it has already been reset, in which case the call costs one map lookup. */
     void ensure(UnifiedLog log, int leaderEpoch, MirroredPart part) {
         FenceEntry fence = part.fence();
         TopicPartition partition = log.topicPartition();
@@ -70,7 +69,7 @@ final class ResetKeeper {
 
     /**
      * Saves the boundary before a new log start offset removes it from an open replica. Kafka remembers producers whose batches are
-     * deleted, and a later reset would take all of them for mirrored ones.
+     * deleted, and a later reset would mistake all of them for mirrored ones.
      */
     void beforeLogStart(UnifiedLog log, MirroredPart part, long offset) {
         if (offset <= log.logStartOffset()) {
@@ -89,7 +88,7 @@ final class ResetKeeper {
         done.keySet().removeIf(partition -> !exists.test(partition.topic()));
     }
 
-    /** Drops what is kept of partitions that are not led here any more. */
+    /** Drops the state of a partition that this broker no longer leads. */
     void forget(TopicPartition partition) {
         done.remove(partition);
     }

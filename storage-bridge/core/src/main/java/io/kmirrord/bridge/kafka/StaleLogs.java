@@ -26,11 +26,11 @@ import scala.Option;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Empties the log of a replica that was taken off the assignment and put back while its broker was down, or did not
- * notice (hazards.md#returning-replica). Kafka removes a log whose replica is not assigned when it meets it, and takes
- * any other for a good one; under a cut in between the log holds what was cut, which nothing distinguishes from what
- * followed if the epochs are the same. Also truncates the log of a replica that missed a truncation (decision 0004).
- * Called by the thread that applies metadata.
+ * Empties the log of a replica that was removed from the assignment and added back while its broker was down or did not notice
+ * (hazards.md#returning-replica). Kafka deletes a log if it finds that the replica is not assigned, and assumes that any other log is
+ * valid. If the partition was truncated in between, the log still has the truncated records, which cannot be distinguished from their
+ * replacements if the epochs are the same. Also truncates the log of a replica that missed a truncation (decision 0004). Called by the
+ * thread that applies metadata.
  */
 final class StaleLogs {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.replicas");
@@ -42,11 +42,11 @@ final class StaleLogs {
         this.node = node;
     }
 
-    /** Log that was empty or good at a leader epoch. A log that was deleted meanwhile is another one. */
+    /** A log that was empty or valid at a leader epoch. A log that has since been deleted and recreated is a different instance. */
     private record Good(WeakReference<UnifiedLog> log, int leaderEpoch) {}
 
     /**
-     * Checks the log of a replica that began to follow a new leader epoch, before its fetcher starts.
+     * Checks the log of a replica that has started to follow a new leader epoch, before its fetcher starts.
      *
      * @param image the metadata that is being applied
      */
@@ -204,7 +204,7 @@ final class StaleLogs {
         good.keySet().removeIf(partition -> !exists.test(partition.topic()));
     }
 
-    /** Drops what is kept of a partition that this node leads. */
+    /** Drops the state of a partition that this node leads. */
     void forget(TopicPartition name) {
         good.remove(name);
     }

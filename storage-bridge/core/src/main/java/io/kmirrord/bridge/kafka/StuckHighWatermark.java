@@ -10,7 +10,7 @@ import scala.Option;
 public final class StuckHighWatermark {
     private StuckHighWatermark() {}
 
-    /** Raises the high watermark as far as the replicas allow, where this node leads. The caller holds no lock. */
+    /** Raises the high watermark as far as the replicas allow, if this node is the leader. The caller holds no lock. */
     public static void raise(Partition partition) {
         boolean raised;
         Lock lock = BrokerMembers.lock(partition).readLock();

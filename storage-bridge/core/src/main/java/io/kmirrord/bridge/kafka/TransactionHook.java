@@ -45,7 +45,7 @@ public final class TransactionHook {
     }
 
     /**
-     * Returns true if the request was answered with a retriable error.
+     * Returns true if the request was rejected with a retriable error.
      *
      * @param partitions a Java set, or a Scala set in Kafka 4.1
      */

@@ -9,19 +9,19 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Finds and corrects entries of {@code .txnindex} files that hide aborted transactions from read_committed consumers.
- * Needs no class of the broker. Stateless.
+ * Finds and corrects entries of {@code .txnindex} files that hide aborted transactions from read_committed consumers. Needs no class of the
+ * broker. Stateless.
  *
- * <p>An entry (version 0, all broker lines, 34 bytes) holds:
+ * <p>An entry (version 0, all Kafka versions, 34 bytes) holds:
  *
  * <pre>
  *  0 int16 version             2 int64 producer id        10 int64 first offset
  * 18 int64 last offset: that of the ABORT marker          26 int64 last stable offset
  * </pre>
  *
- * <p>The last stable offset is that of just behind the marker, so it is at most the last offset + 1. Kafka wrote a later
- * one where a replica appended the marker together with the begin of further transactions; a reader then takes the
- * index as read to the end before it comes to the next aborted transaction. The right value is the last offset + 1 then.
+ * <p>The last stable offset is its value just after the marker, so it is at most the last offset + 1. Kafka wrote a later one if a replica
+ * appended the marker together with the start of further transactions. A reader then stops scanning the index before it reaches the next
+ * aborted transaction. In that case, the correct value is the last offset + 1.
  */
 public final class TransactionIndexFile {
     private static final int ENTRY_BYTES = 34;
@@ -31,15 +31,15 @@ public final class TransactionIndexFile {
 
     private TransactionIndexFile() {}
 
-    /** Returns how many entries are wrong, 0 where there is no file; changes nothing. */
+    /** Returns how many entries are wrong, 0 if there is no file; changes nothing. */
     public static int check(Path file) throws IOException {
         return Files.exists(file) ? scan(file, false) : 0;
     }
 
     /**
-     * Corrects all entries that are wrong; may be interrupted and done again. Nobody may append to the file meanwhile.
+     * Corrects all wrong entries; can be interrupted and run again. The file must not be appended to in the meantime.
      *
-     * @return how many were wrong, 0 where there is no file
+     * @return the number of wrong entries, 0 if there is no file
      */
     public static int repair(Path file) throws IOException {
         return check(file) == 0 ? 0 : scan(file, true);

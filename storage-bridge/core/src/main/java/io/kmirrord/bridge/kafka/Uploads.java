@@ -104,8 +104,8 @@ public final class Uploads {
     }
 
     /**
-     * Raises the log start offset to the first batch, if the source compacted away the offsets below it. Those have no leader epoch
-     * here, and Kafka finds a remote segment by the epoch of the fetch offset: it would reject a fetch at the log start offset as
+     * Raises the log start offset to the first batch, if the source compacted away the offsets below it. Those have no leader epoch on the
+     * destination, and Kafka finds a remote segment by the epoch of the fetch offset: it would reject a fetch at the log start offset as
      * out of range. No record is removed, and the followers adopt the offset.
      */
     static void startAtFirstBatch(UnifiedLog log, PartitionLine line) {

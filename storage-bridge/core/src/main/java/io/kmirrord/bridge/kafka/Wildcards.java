@@ -7,7 +7,7 @@ import java.util.Arrays;
 public final class Wildcards {
     private Wildcards() {}
 
-    /** Takes each part between two stars where it comes first, so the time grows with the lengths alone. */
+    /** Matches each part between two stars at its first occurrence, so the running time depends only on the lengths. */
     public static boolean matches(String pattern, String text) {
         String[] parts = pattern.split("\\*", -1);
         String first = parts[0];

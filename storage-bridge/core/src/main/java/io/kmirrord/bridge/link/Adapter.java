@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Collectors;
 
-/** The broker lines that an adapter exists for. */
+/** The Kafka minor versions that have an adapter. */
 public enum Adapter {
     LINE_4_1("4.1", "41"),
     LINE_4_2("4.2", "42"),
     LINE_4_3("4.3", "43"),
     LINE_4_4("4.4", "44");
 
-    /** System property that names the line of a vendor build with its own version numbers, or {@code off} for none. */
+    /** System property that names the Kafka minor version of a vendor build with its own version numbers, or {@code off} for none. */
     public static final String PROPERTY = "kmirrord.bridge.adapter";
 
     private static final String VERSION_RESOURCE = "kafka/kafka-version.properties";
@@ -28,17 +28,17 @@ public enum Adapter {
         this.suffix = suffix;
     }
 
-    /** Returns the broker line, such as {@code 4.4}. */
+    /** Returns the Kafka minor version, such as {@code 4.4}. */
     public String line() {
         return line;
     }
 
-    /** Returns the class that implements {@code io.kmirrord.bridge.kafka.BrokerLine} for this line. */
+    /** Returns the class that implements {@code io.kmirrord.bridge.kafka.BrokerLine} for this Kafka version. */
     public String className() {
         return "io.kmirrord.bridge.kafka.line" + suffix + ".Line" + suffix;
     }
 
-    /** Returns true if a class file of ours belongs to the adapter of another line. */
+    /** Returns true if one of the bridge's class files belongs to the adapter of another Kafka version. */
     boolean isForeign(String internalName) {
         String lines = "io/kmirrord/bridge/kafka/line";
         return internalName.startsWith(lines) && !internalName.startsWith(lines + suffix + "/");
@@ -51,7 +51,7 @@ public enum Adapter {
                 .findFirst();
     }
 
-    /** Returns the lines that have an adapter, for messages. */
+    /** Returns the Kafka versions that have an adapter, for messages. */
     public static String known() {
         return Arrays.stream(values()).map(Adapter::line).collect(Collectors.joining(", "));
     }

@@ -18,7 +18,7 @@ public interface ClassBytes {
      */
     byte @Nullable [] read(String path) throws IOException;
 
-    /** Reads what a class loader would load. */
+    /** Returns a source that reads resources through a class loader. */
     static ClassBytes ofLoader(@Nullable ClassLoader loader) {
         return path -> {
             try (InputStream in =
@@ -28,7 +28,7 @@ public interface ClassBytes {
         };
     }
 
-    /** Reads what a class path of jars would give, the first match wins. */
+    /** Returns a source that reads from jars like a class path: the first match wins. */
     static ClassBytes ofJars(List<URL> jars) {
         ClassLoader loader =
                 new java.net.URLClassLoader(jars.toArray(new URL[0]), ClassLoader.getPlatformClassLoader());

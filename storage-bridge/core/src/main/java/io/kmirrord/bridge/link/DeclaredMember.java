@@ -4,8 +4,8 @@ package io.kmirrord.bridge.link;
 import java.util.regex.Pattern;
 
 /**
- * A member of the broker that no class file of ours refers to: it is woven into, or reached by reflection. Its class
- * must declare exactly one that fits, of any access. Immutable.
+ * A member of the broker that none of the bridge's class files refers to, because it is instrumented or accessed by reflection. Its class
+ * must declare exactly one matching member, with any access modifier. Immutable.
  *
  * @param owner internal name of the class
  * @param name of the method or field, {@code <init>} for constructors
@@ -41,7 +41,7 @@ public record DeclaredMember(String owner, String name, Pattern descriptor, bool
         return matchesDescriptor(key.substring(prefix.length()));
     }
 
-    /** Returns true if the descriptor of a member of this name fits. */
+    /** Returns true if the descriptor of a member of this name matches. */
     public boolean matchesDescriptor(String actual) {
         return descriptor.matcher(actual).matches();
     }

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The one check, by {@link Feature}, made before a hook is woven in (hazards.md#unsupported-broker). What is checked is
- * read from the bridge's own class files, so that no list can fall behind the code; hook points and reflective members,
- * which no class file shows, are handed in.
+ * The link check, by {@link Feature}, which runs before any hook is woven in (hazards.md#unsupported-broker). The references to check are
+ * read from the bridge's own class files, so that no list can become outdated. Hook points and reflective members, which appear in no class
+ * file, are passed in.
  */
 public final class LinkCheck {
     private final ClassBytes own;
@@ -24,7 +24,7 @@ public final class LinkCheck {
      * Prepares a check.
      *
      * @param own where the bridge's class files are read from
-     * @param ownClasses internal names of the bridge's classes, all lines
+     * @param ownClasses internal names of the bridge's classes, for all Kafka versions
      */
     public LinkCheck(ClassBytes own, Collection<String> ownClasses) {
         this.own = own;
@@ -35,7 +35,8 @@ public final class LinkCheck {
      * Chooses the adapter and checks it.
      *
      * @param broker the jars of the broker
-     * @param forced name of a line to take whatever the version says, {@code off} for none, empty for the version's own
+     * @param forced the Kafka minor version whose adapter is used regardless of the broker's version; {@code off} for none, or empty to
+     *     select it by the broker's version
      * @param declared hook points and reflective members
      */
     public LinkReport run(ClassBytes broker, String forced, Collection<DeclaredMember> declared) throws IOException {
@@ -74,7 +75,7 @@ public final class LinkCheck {
         return new LinkReport(version, adapter.get(), references.size() + declared.size(), problems, missing);
     }
 
-    /** Returns what the class files of the bridge, with one adapter, refer to in a broker. */
+    /** Returns the references to broker classes and members in the bridge's class files, for one adapter. */
     Set<Reference> references(Adapter adapter) throws IOException {
         Set<Reference> references = new LinkedHashSet<>();
         for (String name : ownClasses) {

@@ -22,7 +22,7 @@ final class LinkChecker {
         this.broker = broker;
     }
 
-    /** Returns what is missing, sorted, each with the reason. */
+    /** Returns the missing classes and members, sorted, each with the reason. */
     List<String> missing(Collection<Reference> references, Collection<DeclaredMember> declared) throws IOException {
         List<String> missing = new ArrayList<>();
         for (DeclaredMember member : declared) {

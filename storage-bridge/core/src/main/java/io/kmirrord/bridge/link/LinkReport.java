@@ -36,7 +36,7 @@ public record LinkReport(
         return chosen.equals(Adapter.ofVersion(brokerVersion)) ? Optional.empty() : chosen;
     }
 
-    /** Returns what an operator should know about an {@link #override}. */
+    /** Returns the operator's warning about an {@link #override}. */
     public Optional<String> overrideWarning() {
         return override()
                 .map(chosen -> "broker " + brokerVersion + " is treated as Apache Kafka " + chosen.line()

@@ -14,7 +14,7 @@ import net.bytebuddy.jar.asm.Type;
 import net.bytebuddy.utility.OpenedClassReader;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what a class file of ours refers to in the broker. Confined to one thread. */
+/** Collects the references to the broker in one of the bridge's class files. Confined to one thread. */
 final class ReferenceScanner extends ClassVisitor {
     private final Set<Reference> found;
 

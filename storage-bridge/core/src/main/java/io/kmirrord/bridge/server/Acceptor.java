@@ -21,15 +21,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Accepts connections from allowed peers, and recreates the socket file if it is deleted. Checks once a second whether
- * the socket is still there, and tries once a second, for ever, to put it back. May block on user look-ups, which is
- * why it is not the I/O loop.
+ * Accepts connections from allowed peers, and recreates the socket file if it is deleted. Once a second, it checks that the socket exists,
+ * and retries indefinitely to recreate it. It may block on user lookups, so it is separate from the I/O loop.
  */
 final class Acceptor implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Acceptor.class);
     private static final long CHECK_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int SOCKET_BUFFER_BYTES = 1 << 20;
-    /** Pause after a connection of a user who is not allowed: made in a loop, they would cost the broker most of a core. */
+    /**
+     * The pause after a connection from a user who is not allowed. In a tight loop, such connections would cost the broker most of a core.
+     */
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final ServerConfig config;

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Users who may connect to the bridge. Principals are equal by uid, whatever their name. A name that does not exist yet is
- * looked up again once a minute. Confined to the accepting thread: a look-up may ask a slow directory service.
+ * Users who may connect to the bridge. Principals are equal by uid, whatever their name. A name that does not exist yet is looked up again
+ * once a minute. Confined to the accepting thread: a look-up may query a slow directory service.
  */
 final class AllowedPeers {
     private static final long RETRY_NS = TimeUnit.MINUTES.toNanos(1);
@@ -26,7 +26,7 @@ final class AllowedPeers {
     private long lookedUpAtNs;
 
     /**
-     * Makes a check.
+     * Creates the allow list.
      *
      * @param configured user names or uids; empty for the broker's own user and root
      */
@@ -36,7 +36,7 @@ final class AllowedPeers {
         lookUp(nowNs);
     }
 
-    /** Sets the user that the broker runs as: the owner of the socket that it made. */
+    /** Sets the user that the broker runs as: the owner of the socket that it created. */
     void self(UserPrincipal user) {
         self = user;
     }
@@ -48,7 +48,7 @@ final class AllowedPeers {
         return allowed.contains(user) || (configured.isEmpty() && user.equals(self));
     }
 
-    /** Returns what is accepted, for an error message. */
+    /** Returns the allowed users, for an error message. */
     String accepted() {
         return configured.isEmpty() ? (self == null ? "root" : self.getName() + " and root") : configured.toString();
     }

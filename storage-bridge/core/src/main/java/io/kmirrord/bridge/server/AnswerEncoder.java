@@ -6,13 +6,13 @@ import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Frames;
 import io.kmirrord.bridge.wire.Response;
 
-/** Encodes answers so that each request gets one, whatever the operation returned. Stateless. */
+/** Encodes responses so that every request gets one, regardless of what the operation returned. Stateless. */
 final class AnswerEncoder {
     private static final int MAX_MESSAGE_CHARS = 8000;
 
     private AnswerEncoder() {}
 
-    /** Returns the frame of the answer, or of a refusal if the answer is too large or can't be encoded. */
+    /** Returns the frame of the response, or of a rejection if the response is too large or cannot be encoded. */
     static EncodedFrame encode(int version, long correlationId, Response response, int maxFrameBytes) {
         try {
             EncodedFrame frame = Frames.encode(version, correlationId, bounded(response));
@@ -37,7 +37,7 @@ final class AnswerEncoder {
         return response;
     }
 
-    /** Returns text that every encoding takes. */
+    /** Returns text that is valid in every encoding. */
     private static String ascii(String text) {
         String shown = text.length() <= MAX_MESSAGE_CHARS ? text : text.substring(0, MAX_MESSAGE_CHARS);
         return shown.replaceAll("[^\\x20-\\x7e]", "?");

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One line in the broker's log, logger {@value #LOGGER}, per operation that changes something, and per user, partition and
- * minute in which records are read. LIMIT_CLEANER has one per user, topic and minute.
- * APPEND has none: BEGIN, which grants the right to append, is its line. Thread-safe.
+ * Writes one line to the broker's log (logger {@value #LOGGER}) per operation that changes something, and per user, partition and minute in
+ * which records are read. LIMIT_CLEANER has one per user, topic and minute. APPEND has none, because the BEGIN that permits it is logged.
+ * Thread-safe.
  */
 final class AuditLog {
     static final String LOGGER = "io.kmirrord.bridge.audit";
@@ -41,7 +41,7 @@ final class AuditLog {
         this.sink = sink;
     }
 
-    /** Returns the log that stands in the broker's. */
+    /** Returns an audit log that writes to the broker's log. */
     static AuditLog inBrokerLog() {
         return new AuditLog(LOG::info);
     }
@@ -95,7 +95,7 @@ final class AuditLog {
         }
     }
 
-    /** Returns the id of the topic that a request is about; null where it names the topic itself, or none. */
+    /** Returns the id of the topic that a request is about; null if the request has the topic's name, or no topic. */
     static @Nullable UUID topicOf(Request request) {
         TopicIdPartition partition = request instanceof Request.Read read ? read.partition() : request.orderedBy();
         if (partition != null) {
@@ -120,7 +120,7 @@ final class AuditLog {
         sink.accept(line(user, client, topic, request, outcome, tookMs));
     }
 
-    /** Returns the line. Control characters of what the client sent are replaced, so that it can't forge a line. */
+    /** Returns the line. Control characters in the client's input are replaced, so that the client cannot forge a line. */
     static String line(String user, String client, String topic, Request request, String outcome, long tookMs) {
         return "op=" + Frames.nameOf(request)
                 + " user=" + LogText.clean(user)

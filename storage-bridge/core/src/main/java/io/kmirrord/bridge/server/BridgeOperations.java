@@ -8,23 +8,23 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * Operations of the broker side for the socket server. Thread-safe; called on threads of the bridge, never on one of the
- * broker. Requests of one partition ({@link Request#orderedBy}) come one after another in the order of their arrival,
- * those of different partitions at the same time; those that wait for replicas or a controller on threads of their own.
+ * The broker-side operations that the socket server calls. Thread-safe; called on threads of the bridge, never on a broker thread. Requests
+ * for one partition ({@link Request#orderedBy}) run sequentially in arrival order, and those for different partitions run concurrently.
+ * Requests that wait for replicas or a controller run on separate threads.
  *
- * <p>These threads are never interrupted: an interrupt inside a file channel would close a log segment of the broker.
+ * <p>These threads are never interrupted, because an interrupt inside a file channel would close a log segment of the broker.
  */
 public interface BridgeOperations {
 
     /**
-     * Carries out one request and returns its answer. May block: AWAIT and RESTART_AT up to their timeout, operations of the controller
-     * up to 25 s. A request whose client is gone before it was its turn is not carried out.
+     * Executes one request and returns its response. May block: AWAIT and RESTART_AT up to their timeout, and controller operations up to
+     * 25 s. A request whose client disconnects before it starts is not executed.
      *
-     * <p>The records of an APPEND are a slice of the receive buffer, direct where they are larger than a few KiB, and
-     * are valid until this method returns; the answer must not refer to them. The buffer of {@link Response.Records}
-     * belongs to the server from then on, until it is written.
+     * <p>The records of an APPEND are a slice of the receive buffer, which is direct if they are larger than a few KiB. They are valid
+     * until this method returns, and the response must not refer to them. The server owns the buffer of {@link Response.Records} from then
+     * until it is written.
      *
-     * @throws BridgeException a refusal; nothing was changed unless the operation says so
+     * @throws BridgeException a rejection; nothing was changed unless the operation documents otherwise
      */
     Response handle(Request request) throws BridgeException;
 
@@ -38,9 +38,8 @@ public interface BridgeOperations {
     }
 
     /**
-     * Starts a stream: calls {@code sink} with a snapshot, then with each change, from any bridge thread, one at a
-     * time. The sink does not block and throws nothing: what the peer does not read in time is merged. Ends when the
-     * returned handle is closed.
+     * Starts a stream: calls {@code sink} with a snapshot, then with each change, from any bridge thread, one at a time. The sink does not
+     * block and never throws; updates that the peer does not read in time are merged. Ends when the returned handle is closed.
      */
     AutoCloseable watch(Consumer<Response.WatchUpdate> sink) throws BridgeException;
 

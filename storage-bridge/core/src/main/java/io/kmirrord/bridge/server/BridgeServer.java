@@ -8,10 +8,10 @@ import org.slf4j.LoggerFactory;
 /**
  * The socket server of the storage bridge. Thread-safe.
  *
- * <p>Threads, all daemons: {@code kmirrord-bridge-accept} keeps the socket in place and checks peers;
- * {@code kmirrord-bridge-io} reads and writes; {@code kmirrord-bridge-op-N} run operations; {@code kmirrord-bridge-truncate-N} run TRUNCATE;
- * {@code kmirrord-bridge-wait-N} run AWAIT and RESTART_AT; {@code kmirrord-bridge-controller-N} wait for a controller. No thread of the
- * caller waits for any of them, but in {@link #close}, for a bounded time.
+ * <p>Threads, all of them daemon threads: {@code kmirrord-bridge-accept} keeps the socket in place and checks peers;
+ * {@code kmirrord-bridge-io} reads and writes; {@code kmirrord-bridge-op-N} run operations; {@code kmirrord-bridge-truncate-N} run
+ * TRUNCATE; {@code kmirrord-bridge-wait-N} run AWAIT and RESTART_AT; {@code kmirrord-bridge-controller-N} wait for a controller. No thread
+ * of the caller waits for any of them, except in {@link #close}, for a bounded time.
  */
 public final class BridgeServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BridgeServer.class);
@@ -44,8 +44,8 @@ public final class BridgeServer implements AutoCloseable {
     }
 
     /**
-     * Starts the server. Returns at once; the socket appears shortly after, and until it can be made the attempt is
-     * repeated for ever. Throws nothing: what goes wrong is in the broker's log.
+     * Starts the server and returns immediately. The socket appears shortly afterwards; its creation is retried indefinitely. Never throws:
+     * failures are written to the broker's log.
      */
     public static BridgeServer start(ServerConfig config, BridgeOperations operations) {
         return start(config, operations, AuditLog.inBrokerLog());
@@ -79,8 +79,8 @@ public final class BridgeServer implements AutoCloseable {
     }
 
     /**
-     * Closes socket and connections. Returns within 1 s, throws nothing, may be called again. Operations under way are
-     * not interrupted (an interrupt could close a file of the broker); they end by themselves, their answers are lost.
+     * Closes the socket and all connections. Returns within 1 s, never throws, and is idempotent. Running operations are not interrupted,
+     * because an interrupt could close a file of the broker; they run to completion, and their responses are lost.
      */
     @Override
     public void close() {

@@ -6,7 +6,10 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Threads of the bridge: daemons, so that they never keep a broker alive, named {@code kmirrord-bridge-*}. Stateless. */
+/**
+ * Creates the bridge's threads, named {@code kmirrord-bridge-*}. They are daemon threads, so that they never keep a broker alive.
+ * Stateless.
+ */
 final class BridgeThreads {
     private BridgeThreads() {}
 

@@ -20,11 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One daemon's connection. Confined to the I/O loop but for {@link #answer}, {@link #isOpen}, {@link #user} and
- * {@link #client}.
+ * One daemon's connection. Confined to the I/O loop except for {@link #answer}, {@link #isOpen}, {@link #user} and {@link #client}.
  *
- * <p>A frame whose header is wrong ends the connection, as the next one can't be found: the peer gets an error, then it is
- * closed. A frame whose body is wrong is refused, and the connection stays.
+ * <p>After a frame with an invalid header, the next frame cannot be found, so the peer gets an error and the connection is closed. A frame
+ * with an invalid body is rejected, and the connection stays open.
  */
 final class Connection {
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
@@ -50,9 +49,9 @@ final class Connection {
     private boolean closing;
     private boolean memoryPaused;
     private long memoryPausedSinceNs;
-    /** Since when the frame under way, or HELLO, is awaited. */
+    /** The start of the wait for the partially received frame, or for HELLO. */
     private long inputSinceNs;
-    /** Since when the peer reads nothing of what is queued. */
+    /** The time since which the peer has read none of the queued output. */
     private long outputSinceNs = NOT_RUNNING;
 
     Connection(IoLoop loop, Dispatcher dispatcher, ServerConfig config, SelectionKey key, String user, long nowNs) {
@@ -69,8 +68,8 @@ final class Connection {
     }
 
     /**
-     * Returns the user at the other end, by the kernel (SO_PEERCRED), or the uid where it has no name. The process id, which
-     * a daemon puts into {@link #client}, is its own claim.
+     * Returns the peer's user as reported by the kernel (SO_PEERCRED), or the uid if it has no name. The process id that a daemon puts into
+     * {@link #client} is not verified.
      */
     String user() {
         return user;
@@ -94,14 +93,14 @@ final class Connection {
         }
     }
 
-    /** Tries again for memory. */
+    /** Retries the memory allocation. */
     void resume(long nowNs) {
         if (open && !closing) {
             readFrames(nowNs);
         }
     }
 
-    /** Ends the pause and returns how long it was. The time for the frame begins anew. */
+    /** Ends the pause and returns its duration. The frame timeout restarts. */
     long endMemoryPause() {
         long nowNs = System.nanoTime();
         memoryPaused = false;
@@ -197,13 +196,13 @@ final class Connection {
         return watch.stream();
     }
 
-    /** Answers WATCH with a refusal, after which it may be requested again. From any thread. */
+    /** Rejects a WATCH, which may then be requested again. Callable from any thread. */
     void refuseWatch(long correlationId, Response.Refused refused) {
         loop.execute(watch::refused);
         answer(correlationId, refused);
     }
 
-    /** Sends an answer. From any thread; encoded on the calling one. */
+    /** Sends a response, which is encoded on the calling thread. Callable from any thread. */
     void answer(long correlationId, Response response) {
         EncodedFrame frame = encode(correlationId, response);
         long bytes = frame.remaining();
@@ -215,12 +214,15 @@ final class Connection {
         }));
     }
 
-    /** Returns whether this peer, or all together, left so much unread that large answers must wait. From any thread. */
+    /**
+     * Returns whether this peer, or all peers together, have so much unread output that large responses must wait. Callable from any
+     * thread.
+     */
     boolean outputFull() {
         return unreadBytes.get() > maxFrameBytes || loop.unreadBytes().get() > maxUnreadBytes;
     }
 
-    /** Encodes an answer in the version of this connection. From any thread. */
+    /** Encodes a response in the version of this connection. From any thread. */
     EncodedFrame encode(long correlationId, Response response) {
         boolean first = version == 0 || response instanceof Response.Hello;
         return AnswerEncoder.encode(first ? WireVersion.OF_HELLO : version, correlationId, response, maxFrameBytes);
@@ -241,7 +243,7 @@ final class Connection {
         send(frame, () -> {});
     }
 
-    /** Sends a frame; {@code onWritten} runs once it needs no memory any more, written or dropped. */
+    /** Sends a frame; {@code onWritten} runs once the frame has been written or dropped, and no longer needs memory. */
     void send(EncodedFrame frame, Runnable onWritten) {
         if (open) {
             writer.add(frame, onWritten);
@@ -277,7 +279,7 @@ final class Connection {
         }
     }
 
-    /** Closes a peer that begins a frame and does not end it, says no HELLO, or does not read its answers. */
+    /** Closes the connection of a peer that does not complete a frame, sends no HELLO, or does not read its responses. */
     void checkDeadlines(long nowNs, long timeoutNs) {
         boolean notRead = memoryPaused || closing || writer.queuedBytes() > maxFrameBytes;
         if (notRead && inputSinceNs != NOT_RUNNING) {

@@ -17,13 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs requests on the bridge's pools: in order per partition; truncations, those that wait for replicas and those that wait for a
- * controller on a pool each. Thread-safe. Threads are never interrupted ({@link BridgeOperations}).
+ * Runs requests on the bridge's pools, in order per partition. Truncations, requests that wait for replicas, and requests that wait for a
+ * controller each have their own pool. Thread-safe. Threads are never interrupted ({@link BridgeOperations}).
  */
 final class Dispatcher {
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
 
-    /** As many calls travel to the controller together. */
+    /** This many calls can be batched into one request to the controller. */
     private static final int CONTROLLER_THREADS = 64;
 
     private final BridgeOperations operations;
@@ -56,7 +56,7 @@ final class Dispatcher {
     }
 
     /**
-     * Hands in a request, on the I/O loop. The body is released when it is carried out, refused or dropped. A small append waits for
+     * Submits a request, on the I/O loop. The body is released when the request is executed, rejected or dropped. A small append waits for
      * {@link #startSubmitted}, so that it cannot finish before the rest of its round has been read. Does not block.
      */
     void submit(Connection connection, long correlationId, Request request, BodyBuffer body) {
@@ -79,7 +79,7 @@ final class Dispatcher {
 
     /** Starts the small appends that were submitted. The I/O loop calls it whenever it stops reading from a connection. */
     void startSubmitted() {
-        // A single append is no round, and under an RPO limit of 0 a producer waits for its followers.
+        // A single append is not a round, and under an RPO limit of 0 a producer waits for its followers.
         boolean sharesWakeUp = submitted.size() > 1;
         if (sharesWakeUp) {
             submitted.forEach(each -> wakeUps.expect());
@@ -115,7 +115,7 @@ final class Dispatcher {
     private void run(
             Connection connection, long correlationId, Request request, BodyBuffer body, Consumer<Runnable> wake) {
         if (closed || !connection.isOpen()) {
-            // Nobody waits for it any more, and a successor of the client may be at work: not carried out.
+            // The client has disconnected and its successor may be active, so the request is not executed.
             release(body);
             return;
         }
@@ -207,7 +207,7 @@ final class Dispatcher {
         }
     }
 
-    /** Ends a request's time in flight. Exactly once per request. */
+    /** Removes a request from the in-flight count. Called exactly once per request. */
     private void release(BodyBuffer body) {
         body.release();
         counters.requestsInFlight.decrementAndGet();
@@ -240,7 +240,7 @@ final class Dispatcher {
                 ErrorCode.INTERNAL, -1, operation + " failed in the bridge: " + e + "; see the broker's log");
     }
 
-    /** Stops taking requests. Those not begun are dropped, those begun go on to their end, on daemon threads. */
+    /** Stops accepting requests. Queued requests are dropped, and running ones complete on daemon threads. */
     void close() {
         closed = true;
         operationPool.shutdown();
@@ -249,7 +249,7 @@ final class Dispatcher {
         controllerPool.shutdown();
     }
 
-    /** Waits for requests begun, at most until the time is up. */
+    /** Waits for the running requests, at most until the deadline. */
     void awaitIdle(long deadlineNs) throws InterruptedException {
         for (ThreadPoolExecutor pool :
                 new ThreadPoolExecutor[] {operationPool, waitPool, truncationPool, controllerPool}) {

@@ -7,8 +7,8 @@ import io.kmirrord.bridge.wire.ErrorCode;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the bytes of requests in flight that hold no records: decoded, their fields take up to 25 times as much of the
- * broker's heap. Records stay in the buffer that they were read into. Thread-safe.
+ * Limits the bytes of requests in flight that hold no records, because their decoded fields take up to 25 times as much of the broker's
+ * heap. Records stay in the buffer that they were read into. Thread-safe.
  */
 final class FieldsLimit {
     /** Enough to describe 50,000 partitions. */
@@ -22,7 +22,7 @@ final class FieldsLimit {
      * Counts a body until it is released.
      *
      * @return the body to use instead
-     * @throws BridgeException {@link ErrorCode#FRAME_TOO_LARGE}, or {@link ErrorCode#OVERLOADED} if others must end first
+     * @throws BridgeException {@link ErrorCode#FRAME_TOO_LARGE}, or {@link ErrorCode#OVERLOADED} if others must complete first
      */
     BodyBuffer hold(BodyBuffer body) throws BridgeException {
         int bytes = body.buffer().limit();

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one thread that reads from and writes to all connections; it never blocks and runs no operation. Other threads
- * reach it by {@link #execute} only. Connections that wait for memory do so in the order in which they began to.
+ * The single thread that reads from and writes to all connections; it never blocks and runs no operation. Other threads reach it by
+ * {@link #execute} only. Connections wait for memory in FIFO order.
  */
 final class IoLoop implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(IoLoop.class);
@@ -104,7 +104,8 @@ final class IoLoop implements Runnable {
                 opened.select(tickMs);
                 turn(opened);
             } catch (Throwable e) {
-                // Connections guard themselves: here come faults of the JVM, such as no file descriptor or no memory.
+                // Connections handle their own errors, so only JVM failures arrive here, such as running out of file
+                // descriptors or memory.
                 limiter.error("loop", "storage bridge: I/O loop failed; continuing", e);
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
             }
@@ -123,7 +124,7 @@ final class IoLoop implements Runnable {
         } catch (IOException e) {
             LOG.warn("failed to close the selector of the storage bridge: {}", e.toString());
         }
-        // Those accepted last: with the selector closed they are closed too.
+        // Run the tasks of the connections that were accepted last, which closes them because the selector is closed.
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
             task.run();
         }
@@ -161,8 +162,8 @@ final class IoLoop implements Runnable {
     }
 
     /**
-     * Returns memory for a body, or null: then the connection waits in line. A small body never waits; a large one waits
-     * behind those that came first, even if it would fit, so that the largest are not starved.
+     * Returns memory for a body, or null, in which case the connection is queued. A small body never waits; a large one waits behind those
+     * that came first, even if it would fit, so that the largest are not starved.
      */
     @Nullable
     BodyBuffer takeMemory(Connection connection, int bytes) {
@@ -199,7 +200,7 @@ final class IoLoop implements Runnable {
         return fields;
     }
 
-    /** Returns the bytes of answers that no peer took yet, of all connections. */
+    /** Returns the unread response bytes of all connections. */
     AtomicLong unreadBytes() {
         return counters.unreadBytes;
     }
@@ -208,7 +209,7 @@ final class IoLoop implements Runnable {
         limiter.warn(kind, message);
     }
 
-    /** Has the connection flushed at the end of this turn. */
+    /** Schedules a flush of the connection at the end of this loop iteration. */
     void markDirty(Connection connection) {
         dirty.add(connection);
     }

@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** One line per kind and minute, with a count of those left out. Thread-safe. */
+/** Limits logging to one line per kind and minute, with a count of the suppressed lines. Thread-safe. */
 final class LogLimiter {
     private static final long PERIOD_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int MAX_KINDS = 256;
@@ -41,7 +41,7 @@ final class LogLimiter {
         }
     }
 
-    /** Returns the line to log, fit for the log whatever a peer sent; null if it is left out. */
+    /** Returns the line to log, with any input from a peer sanitized; null if the line is suppressed. */
     @Nullable
     String admit(String kind, String message) {
         String line = admitted(kind, message);

@@ -3,15 +3,15 @@ package io.kmirrord.bridge.server;
 
 import java.util.regex.Pattern;
 
-/** Makes text from outside fit for one line of the broker's log. Stateless. */
+/** Sanitizes external text for a single line of the broker's log. Stateless. */
 public final class LogText {
     private static final int MAX_CHARS = 2000;
-    /** Controls, line ends of Unicode, and characters that turn the direction of what follows. */
+    /** Control characters, Unicode line separators, and characters that change the text direction. */
     private static final Pattern UNFIT = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     private LogText() {}
 
-    /** Returns about {@value #MAX_CHARS} characters at most, with {@code ?} for those that begin a line or control a terminal. */
+    /** Returns about {@value #MAX_CHARS} characters at most, with {@code ?} for those that start a new line or control a terminal. */
     public static String clean(String text) {
         return clean(text, MAX_CHARS);
     }

@@ -11,15 +11,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Memory for the bodies of requests, never more than a fixed number of bytes. Thread-safe.
+ * A fixed memory budget for request bodies. Thread-safe.
  *
- * <p>Direct, because the broker writes record data to a file channel, and the JDK would copy a heap buffer through a
- * hidden direct one of equal size. Direct memory is given back to the system by the garbage collector only, whenever
- * that runs; so it is taken in slabs, when first needed, and kept, and ranges of the slabs are lent out (first fit, in
- * pages). Each slab but the last holds the largest frame, so any frame fits once enough others are released.
+ * <p>The memory is direct, because the broker writes record data to a file channel, and the JDK would copy a heap buffer through a hidden
+ * direct buffer of equal size. Only the garbage collector frees direct memory, at an unpredictable time. The memory is therefore allocated
+ * in slabs on first use and kept, and ranges of the slabs are leased (first fit, in pages). Each slab except the last can hold the largest
+ * frame, so any frame fits once enough others are released.
  *
- * <p>Bodies of up to one page are on the heap and outside of the budget: control operations go on while it is used up,
- * and a bridge that mirrors nothing holds no direct memory. Their sum is bounded by the number of requests in flight.
+ * <p>Bodies of up to one page are on the heap and outside the budget, so control operations continue while the budget is exhausted, and a
+ * bridge that mirrors nothing holds no direct memory. Their total is bounded by the number of requests in flight.
  */
 final class MemoryBudget implements BodyBuffer.Source {
     static final int PAGE_BYTES = 4096;
@@ -33,15 +33,15 @@ final class MemoryBudget implements BodyBuffer.Source {
     private long inUseBytes;
     private long peakBytes;
 
-    /** A slab and its free ranges: offset to length, never two that touch. */
+    /** A slab and its free ranges, as a map from offset to length. No two free ranges are adjacent. */
     private record Slab(ByteBuffer memory, NavigableMap<Integer, Integer> free) {}
 
     /**
-     * Makes a budget.
+     * Creates a budget.
      *
      * @param budgetBytes at least {@code maxFrameBytes} rounded up to a page
      * @param onReleased called after each release, on the releasing thread
-     * @param onDirectMemoryExhausted called when the JVM refuses direct memory that the budget would allow
+     * @param onDirectMemoryExhausted called when the JVM cannot allocate direct memory that the budget would allow
      */
     MemoryBudget(long budgetBytes, int maxFrameBytes, Runnable onReleased, Runnable onDirectMemoryExhausted) {
         this.budgetBytes = budgetBytes;

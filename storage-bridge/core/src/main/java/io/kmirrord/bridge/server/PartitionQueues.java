@@ -11,12 +11,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs jobs of one partition one after another in the order of {@link #submit}, those of different partitions at the
- * same time. Each job names the executor that it runs on, so a job that blocks holds back its partition but none of the
- * threads of the others. Thread-safe.
+ * Runs the jobs of one partition sequentially in the order of {@link #submit}, and those of different partitions concurrently. Each job
+ * names its executor, so a blocking job delays its own partition but occupies none of the other jobs' threads. Thread-safe.
  */
 final class PartitionQueues {
-    /** A job. {@code run} throws nothing. */
+    /** A job. {@code run} never throws. */
     record Job(Executor executor, Runnable run, Consumer<Throwable> onNotStarted) {
         /** Returns a job with a last step, which runs even if the job is not started. */
         Job followedBy(Runnable last) {
@@ -28,13 +27,13 @@ final class PartitionQueues {
         }
     }
 
-    /** Jobs behind the one that runs; no entry for a partition where none runs. Guarded by this. */
+    /** The jobs queued behind the running one; a partition without a running job has no entry. Guarded by this. */
     private final Map<TopicIdPartition, Deque<Job>> waiting = new HashMap<>();
 
     /**
-     * Hands in a job.
+     * Submits a job.
      *
-     * @param partition null: no order
+     * @param partition null if the job is unordered
      */
     void submit(@Nullable TopicIdPartition partition, Job job) {
         if (partition == null) {
@@ -66,8 +65,8 @@ final class PartitionQueues {
                 });
                 return;
             } catch (Throwable e) {
-                // No thread could be made, or the bridge closes. The partition must not stay blocked behind a job that
-                // never runs.
+                // No thread could be created, or the bridge is closing. The partition must not stay blocked behind a
+                // job that never runs.
                 starting.onNotStarted.accept(e);
                 job = next(partition);
             }

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Reads typed values out of properties and collects what is wrong with them. Confined to one thread. */
+/** Reads typed values from properties, and collects their validation errors. Confined to one thread. */
 public final class PropertyReader {
     private final Map<String, String> properties;
     private final List<String> problems = new ArrayList<>();
@@ -43,7 +43,7 @@ public final class PropertyReader {
         }
     }
 
-    /** Returns what {@code parser} makes of a value; if it throws {@link IllegalArgumentException}, the default. */
+    /** Returns a value as parsed by {@code parser}, or the default if the parser throws {@link IllegalArgumentException}. */
     public <T> T parsed(String key, T byDefault, Function<String, T> parser) {
         String text = properties.get(key);
         try {
@@ -54,7 +54,7 @@ public final class PropertyReader {
         }
     }
 
-    /** Returns a boolean in any case; false if it is absent or invalid. */
+    /** Returns a boolean, parsed case-insensitively; false if it is absent or invalid. */
     public boolean flag(String key) {
         String text = properties.getOrDefault(key, "false").strip();
         if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
@@ -75,7 +75,7 @@ public final class PropertyReader {
                 return value;
             }
         } catch (NumberFormatException e) {
-            // Same answer as for a number out of range.
+            // Same error as for a number out of range.
         }
         problem(key + " '" + text + "'; accepted: a whole number from " + min + " to " + max);
         return byDefault;
@@ -91,7 +91,7 @@ public final class PropertyReader {
                 return path;
             }
         } catch (InvalidPathException e) {
-            // Same answer as for a relative path.
+            // Same error as for a relative path.
         }
         problem(key + " '" + text + "'; accepted: an absolute path of at most " + maxBytes + " bytes, in a directory");
         return Path.of(byDefault);

@@ -19,7 +19,7 @@ import java.util.Set;
  * wait.threads            threads for operations that wait for replicas, 1 to 256; default 32
  * max.connections         1 to 1000; default 64
  * max.requests.in.flight  1 to 100000; default 4096
- * frame.timeout.ms        time for a begun frame, and for the peer to read an answer, 100 to 600000; default 30000
+ * frame.timeout.ms        time to finish a frame, and for the peer to read a response, 100 to 600000; default 30000
  * </pre>
  *
  * @param allowedUsers empty for the default
@@ -58,9 +58,9 @@ public record ServerConfig(
     /**
      * Reads settings.
      *
-     * @param otherKeys keys of the same file that somebody else reads: neither used nor refused here
-     * @throws ServerConfigException with every problem there is: values that don't parse or lie outside of their range,
-     *     and unknown keys with the nearest known one
+     * @param otherKeys keys of the same file that another component reads; they are neither used nor rejected here
+     * @throws ServerConfigException with all problems: values that cannot be parsed or are out of range, and unknown keys with the closest
+     *     known key
      */
     public static ServerConfig parse(Map<String, String> properties, Set<String> otherKeys) {
         return parse(new PropertyReader(properties), otherKeys);

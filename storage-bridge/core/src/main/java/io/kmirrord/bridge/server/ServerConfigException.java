@@ -3,7 +3,7 @@ package io.kmirrord.bridge.server;
 
 import java.util.List;
 
-/** Settings that can't be used, with every problem found. Immutable. */
+/** Thrown for invalid settings, with all problems that were found. Immutable. */
 public final class ServerConfigException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 

@@ -13,9 +13,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory of the socket. The package of the bridge owns it and makes it setgid, so that the socket gets the
- * daemon's group; it is made again here, with the mode and group that it last had, if it vanishes while the broker runs.
- * Confined to one thread.
+ * The directory of the socket. The bridge's package owns it and makes it setgid, so that the socket gets the daemon's group. If it is
+ * deleted while the broker runs, it is recreated with its last mode and group. Confined to one thread.
  */
 final class SocketDirectory {
     private static final int DEFAULT_MODE = 02750;
@@ -33,7 +32,8 @@ final class SocketDirectory {
     /**
      * Creates the directory if it is missing.
      *
-     * @throws IOException if it is missing and can't be made, or others than this process and root can replace what is in it
+     * @throws IOException if it is missing and cannot be created, or if users other than this process's user and root can replace its
+     *     contents
      */
     void ensure() throws IOException {
         if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {

@@ -23,8 +23,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The path that the bridge listens on. Removes nothing but a socket on which nobody answers, and only while it holds the
- * lock file beside it, so that two bridges given the same path can't take it from each other. Confined to one thread.
+ * The path that the bridge listens on. It only ever removes a socket without a listener, and only while it holds the adjacent lock file, so
+ * that two bridges with the same path cannot take it from each other. Confined to one thread.
  */
 final class SocketFile {
     private static final int BACKLOG = 128;
@@ -47,10 +47,10 @@ final class SocketFile {
     }
 
     /**
-     * Binds.
+     * Binds the socket.
      *
      * @return a listening, non-blocking channel; the file has mode 0660 and the group of its directory
-     * @throws IOException if the path can't be used now; says why and what to do
+     * @throws IOException if the path can't be used now; the message has the cause and the remedy
      */
     ServerSocketChannel bind() throws IOException {
         directory.ensure();
@@ -70,18 +70,18 @@ final class SocketFile {
         }
     }
 
-    /** Returns the user that this process makes files as; null before the first {@link #bind}. */
+    /** Returns the user that owns the files that this process creates; null before the first {@link #bind}. */
     @Nullable
     UserPrincipal owner() {
         return owner;
     }
 
-    /** Returns whether the socket that {@link #bind} made is still what the path leads to. */
+    /** Returns whether the path still refers to the socket that {@link #bind} created. */
     boolean stillThere() throws IOException {
         return boundKey != null && boundKey.equals(keyOf(path)) && lockKey != null && lockKey.equals(keyOf(lockPath));
     }
 
-    /** Removes the socket if it is still ours, and gives up the lock. The channel must be closed by now. */
+    /** Removes the socket if it is still this bridge's, and releases the lock. The channel must already be closed. */
     void leave() throws IOException {
         if (boundKey != null && boundKey.equals(keyOf(path))) {
             Files.deleteIfExists(path);
@@ -141,7 +141,7 @@ final class SocketFile {
         }
     }
 
-    /** Only a refused connection proves that nobody listens; no permission and a full backlog do not. */
+    /** Only "connection refused" proves that no process is listening; a permission error or a full backlog does not. */
     private boolean answers() throws IOException {
         try (SocketChannel probe = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             probe.configureBlocking(false);
@@ -154,7 +154,7 @@ final class SocketFile {
         }
     }
 
-    /** An inode number alone may be given to another file as soon as this one is gone. */
+    /** An inode number alone is not enough, because it can be reused as soon as the file is deleted. */
     private record FileIdentity(@Nullable Object fileKey, FileTime lastModified) {}
 
     private static @Nullable FileIdentity keyOf(Path path) throws IOException {

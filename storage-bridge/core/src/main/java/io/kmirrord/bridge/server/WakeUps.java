@@ -9,8 +9,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Wakes the followers once for small appends that arrive together. A follower's fetch visits all partitions of its session, so it
- * costs far more than such an append. Thread-safe; throws nothing.
+ * Wakes the followers once for small appends that arrive together. A follower's fetch visits all partitions of its session, so it costs far
+ * more than such an append. Thread-safe; never throws.
  */
 final class WakeUps {
     /** Followers should fetch a larger append while the next one is written. */
@@ -42,7 +42,7 @@ final class WakeUps {
         coalescer.add(wakeUp);
     }
 
-    /** An append has ended in any way. The last one wakes the followers, on the calling thread. */
+    /** Reports that an append has succeeded or failed. The last one wakes the followers, on the calling thread. */
     void finished() {
         coalescer.release();
     }

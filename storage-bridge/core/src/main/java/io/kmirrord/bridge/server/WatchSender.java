@@ -31,7 +31,7 @@ final class WatchSender {
         correlationId = requestId;
     }
 
-    /** The source refused: the peer may ask again. */
+    /** The source rejected the watch, so the peer may request it again. */
     void refused() {
         correlationId = 0;
     }

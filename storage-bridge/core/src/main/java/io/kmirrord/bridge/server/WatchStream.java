@@ -23,9 +23,9 @@ final class WatchStream implements Consumer<WatchUpdate> {
     private boolean closed;
 
     /**
-     * Makes a stream.
+     * Creates a stream.
      *
-     * @param onPending called when an update came to wait where none was; must not block
+     * @param onPending called when an update becomes pending and none was before; must not block
      */
     WatchStream(Runnable onPending) {
         this.onPending = onPending;
@@ -46,7 +46,7 @@ final class WatchStream implements Consumer<WatchUpdate> {
         onPending.run();
     }
 
-    /** Returns the update that waits, once; null if there is none. */
+    /** Removes and returns the pending update; null if there is none. */
     synchronized @Nullable WatchUpdate take() {
         WatchUpdate taken = pending;
         pending = null;
@@ -71,7 +71,7 @@ final class WatchStream implements Consumer<WatchUpdate> {
         return handle;
     }
 
-    /** Returns the one update that has the effect of both, the older first. */
+    /** Returns a single update with the effect of applying the older one and then the newer one. */
     static WatchUpdate merge(WatchUpdate older, WatchUpdate newer) {
         if (newer.snapshot()) {
             return newer;

@@ -28,7 +28,7 @@ final class AgentSettingsTest {
     }
 
     @Test
-    void keysAndValuesStandInTheOptionItself() throws IOException {
+    void settingsCanBeGivenInlineInTheOption() throws IOException {
         assertThat(read("socket.path=/tmp/b.sock,allowed.users=kmirrord,root,operation.threads=2"))
                 .isEqualTo(Map.of(
                         "socket.path", "/tmp/b.sock", "allowed.users", "kmirrord,root", "operation.threads", "2"));
@@ -57,7 +57,7 @@ final class AgentSettingsTest {
     }
 
     @Test
-    void anythingElseIsRefusedWithTheAcceptedForms() {
+    void anyOtherArgumentIsRejectedWithTheAcceptedForms() {
         assertThatThrownBy(() -> read("bridge.properties"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("'bridge.properties'")

@@ -41,7 +41,7 @@ final class FootprintTest {
     }
 
     @Test
-    void thePageIsCurrent() throws IOException {
+    void theGeneratedReferencePageIsUpToDate() throws IOException {
         StringBuilder page = new StringBuilder("""
                 # Hooks of the storage bridge
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 final class KnownFaultsTest {
     @Test
-    void releasesThatCanDeleteValidSegmentsAreNamed() {
+    void releasesThatCanDeleteValidSegmentsAreReported() {
         for (String release :
                 new String[] {"4.1.0", "4.1.2", "4.2.1", "4.3.0", "4.3.1", "4.1.0-vendor", "4.3.1.vendor-00002"}) {
             assertThat(KnownFaults.of(release))

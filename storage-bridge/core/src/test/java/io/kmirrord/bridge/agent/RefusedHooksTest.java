@@ -15,13 +15,13 @@ import java.util.Map;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.junit.jupiter.api.Test;
 
-/** Classes of the broker that were loaded before the bridge came, and that the JVM does not let it change any more. */
+/** Tests broker classes that were loaded before the bridge started, and that the JVM no longer allows it to retransform. */
 final class RefusedHooksTest {
     private static final String CHANGED = "class redefinition failed: attempted to change the schema";
 
     private final Installation installation = new Installation(new LinkReport("4.4.0", null, 0, List.of(), Map.of()));
 
-    /** As beside an agent that changes the shape of a class when it is loaded, but not later. */
+    /** Simulates another agent that changes a class's structure when the class is loaded, but not on retransformation. */
     private static Instrumentation refusing(Class<?>... loaded) {
         return (Instrumentation) Proxy.newProxyInstance(
                 RefusedHooksTest.class.getClassLoader(),
@@ -34,7 +34,7 @@ final class RefusedHooksTest {
     }
 
     @Test
-    void aHookThatIsNotInIsNamedThoughItsCodeWasMade() {
+    void aHookThatIsNotInstalledIsReportedAlthoughItsCodeWasGenerated() {
         HookWeaver.install(refusing(UnifiedLog.class), HookPoint.REQUIRED, installation);
         assertThat(installation.problems()).anyMatch(text -> text.contains("UnifiedLog") && text.contains(CHANGED));
     }
@@ -66,7 +66,7 @@ final class RefusedHooksTest {
     }
 
     @Test
-    void theStartGoesOnWithTheNamesOfWhatIsMissing() {
+    void startupContinuesAndReportsTheMissingHooks() {
         Startup.loadHookedClasses(
                 refusing(), RefusedHooksTest.class.getClassLoader(), HookPoint.REQUIRED, installation);
         assertThat(installation.problems())

@@ -24,7 +24,7 @@ final class StartGuardTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"v1;west;1;PREPARING;-1;", "v1;west;1;STOPPING;1048576;0=STOPPED", "v9;of a later release"})
-    void aFenceEndsAStartingBrokerEvenIfTheFirstImageLacksIt(String fence) {
+    void aFenceHaltsAStartingBrokerEvenIfTheFirstImageLacksIt(String fence) {
         guard.check(Map.of(), Map.of());
         guard.check(Map.of("kmirrord.fence.id", fence), TOPICS);
         assertThat(ends).singleElement().asString().contains("[orders]", "fences.required=false");
@@ -32,7 +32,7 @@ final class StartGuardTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"v1;1;CLOSED;0;west;east", "v1;1;COMMITTED;0;west;east", "v9;of a later release"})
-    void aHoldThatRejectsRecordsEndsAStartingBroker(String hold) {
+    void aHoldThatRejectsRecordsHaltsAStartingBroker(String hold) {
         guard.check(Map.of("kmirrord.hold.id", hold), TOPICS);
         guard.check(Map.of("kmirrord.hold.id", hold, "kmirrord.fence.id", "v1;west;1;STOPPED;1048576;"), TOPICS);
         assertThat(ends).hasSize(2).allMatch(reason -> reason.contains("[orders]"));
@@ -63,7 +63,7 @@ final class StartGuardTest {
     }
 
     @Test
-    void aBrokerThatHasStartedIsNeverEnded() {
+    void aBrokerThatHasStartedIsNeverHalted() {
         stage = StartGuard.Stage.STARTED;
         guard.check(FENCED, TOPICS);
         // Kafka reports NOT_RUNNING again at the end of a shutdown.

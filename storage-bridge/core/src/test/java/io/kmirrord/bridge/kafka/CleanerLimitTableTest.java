@@ -40,7 +40,7 @@ final class CleanerLimitTableTest {
     }
 
     @Test
-    void aLimitLapsesWithItsFence() {
+    void aLimitEndsWithItsFence() {
         CleanerLimitTable table = table(Map.of(KEY + 0, "v1;dr;3;7,8"));
         FenceEntry halfOpen = fence("v1;dr;3;STOPPING;64;1=STOPPED");
 

@@ -14,7 +14,7 @@ final class FenceBarrierTest {
     private final FenceBarrier barrier = new FenceBarrier(fences);
 
     @Test
-    void fewPassesRunAtOnceAndTheOffsetFollows() {
+    void aFewPassesRunImmediatelyAndThenTheOffsetIsPublished() {
         long[] seen = {0};
         barrier.bringInForce(7, List.of(() -> seen[0] = fences.viewOffset()));
         assertThat(seen[0]).isEqualTo(-1);
@@ -22,7 +22,7 @@ final class FenceBarrierTest {
     }
 
     @Test
-    void manyPassesDoNotHoldTheCallerAndLaterOffsetsWaitForThem() throws InterruptedException {
+    void manyPassesDoNotBlockTheCallerAndLaterOffsetsWaitForThem() throws InterruptedException {
         CountDownLatch release = new CountDownLatch(1);
         CountDownLatch last = new CountDownLatch(1);
         Runnable waits = () -> await(release);

@@ -14,7 +14,7 @@ final class FenceEntryTest {
 
     @ParameterizedTest
     @CsvSource({"PREPARING,false", "MIRRORING,true", "STOPPING,true", "STOPPED,false"})
-    void ownEpochsAreDroppedOnlyWhileTheLogHoldsTheSourcesAlone(Phase phase, boolean sourceOnly) {
+    void localEpochsAreDroppedOnlyWhileTheLogHasOnlySourceEpochs(Phase phase, boolean sourceOnly) {
         Fence fence = new Fence("m", 1, phase, phase == Phase.STOPPED ? 1 << 20 : -1, new TreeMap<>());
         assertThat(new MirroredPart(new FenceEntry(fence.toText(), fence), 0, 0).hasSourceEpochsOnly())
                 .isEqualTo(sourceOnly);

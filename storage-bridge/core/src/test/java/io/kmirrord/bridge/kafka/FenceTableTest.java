@@ -35,7 +35,7 @@ final class FenceTableTest {
     }
 
     @Test
-    void takesOverParsedValuesOfUnchangedText() {
+    void reusesParsedValuesWhoseTextIsUnchanged() {
         FenceTable first = FenceTable.EMPTY.read(Map.of(key(A), MIRRORING, key(B), MIRRORING), problems);
         FenceTable second = first.read(Map.of(key(A), MIRRORING, key(B), "v1;dr;1;STOPPING;-1;"), problems);
         assertThat(entry(second, A)).isSameAs(entry(first, A));
@@ -58,7 +58,7 @@ final class FenceTableTest {
     }
 
     @Test
-    void tellsWhatAppearedChangedAndVanished() {
+    void reportsAddedChangedAndRemovedFences() {
         FenceTable first = FenceTable.EMPTY.read(Map.of(key(A), MIRRORING), problems);
         assertThat(FenceTable.EMPTY.changedIn(first)).containsExactly(A);
         assertThat(first.changedIn(FenceTable.EMPTY)).containsExactly(A);

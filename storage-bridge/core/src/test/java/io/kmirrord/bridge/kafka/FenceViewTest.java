@@ -31,7 +31,7 @@ final class FenceViewTest {
     }
 
     @Test
-    void aProducerThatMovedHereIsToldByItsIdAndOneOfThisClusterNeverTakenForIt() {
+    void aMovedProducerIsRecognizedByItsIdAndALocalOneIsNeverMistakenForIt() {
         nextProducerId(7 * SLOT + 5_000);
         assertThat(fences.isFromElsewhere(3))
                 .as("a source that never was a destination")

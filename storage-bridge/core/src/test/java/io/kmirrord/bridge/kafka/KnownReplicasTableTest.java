@@ -19,7 +19,7 @@ final class KnownReplicasTableTest {
     private final List<String> problems = new ArrayList<>();
 
     @Test
-    void whatIsWrittenIsReadBack() {
+    void theTextFormSurvivesARoundTrip() {
         TreeMap<Integer, KnownReplicas> partitions = new TreeMap<>();
         partitions.put(50, KnownReplicas.allOf(List.of(3, 1)));
         partitions.put(52, new KnownReplicas(new TreeMap<>(Map.of(1, KnownReplicas.TRUSTED, 2, 1 << 20))));
@@ -31,7 +31,7 @@ final class KnownReplicasTableTest {
     }
 
     @Test
-    void badTextIsNamed() {
+    void malformedTextIsNamedInTheError() {
         for (String bad : List.of("v2;0=1", "", "v1;0", "v1;0=", "v1;0=1,,2", "v1;x=1", "v1;0=1+")) {
             assertThatThrownBy(() -> KnownReplicasText.parse(bad))
                     .as(bad)
@@ -41,7 +41,7 @@ final class KnownReplicasTableTest {
     }
 
     @Test
-    void findsAPartitionAtItsPlaceAndTakesOverUnchangedValues() {
+    void findsAPartitionInItsChunkAndReusesUnchangedValues() {
         KnownReplicasTable first = KnownReplicasTable.EMPTY.read(
                 Map.of(KEY + ".0", "v1;0=1,2;49=1", KEY + ".1", "v1;50=2", "kmirrord.fence." + ID, "x"), problems);
         assertThat(first.of(ID, 49)).isEqualTo(KnownReplicas.allOf(List.of(1)));
@@ -56,7 +56,7 @@ final class KnownReplicasTableTest {
     }
 
     @Test
-    void whatCannotBeReadIsReportedAndNothingIsKnown() {
+    void anUnreadableValueIsReportedAndYieldsNoKnownReplicas() {
         KnownReplicasTable table = KnownReplicasTable.EMPTY.read(
                 Map.of(KEY + ".0", "v9", "kmirrord.replicas.!.0", "v1", KEY + ".x", "v1"), problems);
         assertThat(table.of(ID, 0)).isNull();

@@ -15,7 +15,7 @@ import org.apache.kafka.metadata.LeaderRecoveryState;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.junit.jupiter.api.Test;
 
-/** Whose logs are good, step by step as the assignment changes (hazards.md#returning-replica). */
+/** Tests which replicas have valid logs as the assignment changes step by step (hazards.md#returning-replica). */
 final class KnownReplicasTest {
     private static final KnownReplicas BOTH = KnownReplicas.allOf(List.of(1, 2));
 
@@ -50,7 +50,7 @@ final class KnownReplicasTest {
     }
 
     @Test
-    void aReplicaThatLeftAndComesBackJoinsUntilItIsInSync() {
+    void aReplicaThatIsRemovedAndAddedBackIsJoiningUntilItIsInSync() {
         KnownReplicas first = KnownReplicas.next(null, partition(1, 5, List.of(1), 1, 2));
         assertThat(first).as("dead ones too: they heal by their epochs").isEqualTo(BOTH);
         KnownReplicas left = KnownReplicas.next(first, partition(1, 6, List.of(1), 1));
@@ -134,7 +134,7 @@ final class KnownReplicasTest {
     }
 
     @Test
-    void nothingIsEmptiedThatMayBeNeeded() {
+    void aLogThatMayBeNeededIsNeverEmptied() {
         int never = KnownReplicas.TRUSTED;
         assertThat(KnownReplicas.judge(null, partition(1, 9, List.of(1), 1, 3), 3, never))
                 .as("nothing is recorded of the topic")

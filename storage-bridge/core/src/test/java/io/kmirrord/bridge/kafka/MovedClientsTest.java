@@ -40,7 +40,7 @@ final class MovedClientsTest {
         "EXTERNAL, app, kmirrord-west, false",
         "EXTERNAL, app, kmirrord-mirrorctl, false"
     })
-    void theInterBrokerListenerAndOwnClientsStay(
+    void theInterBrokerListenerAndOwnClientsAreNotMoved(
             String listener, String user, @Nullable String clientId, boolean moved) {
         RequestContext context = new RequestContext(
                 new RequestHeader(ApiKeys.METADATA, (short) 13, clientId, 1),

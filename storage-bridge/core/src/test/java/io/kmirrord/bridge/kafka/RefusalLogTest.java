@@ -38,14 +38,14 @@ final class RefusalLogTest {
 
     /** Any application may choose its client id. */
     @Test
-    void aClientIdForgesNoLine() {
+    void aClientIdCannotForgeALogLine() {
         String id = "x\n[2026-01-01] INFO op=TRUNCATE\u2028\u009b2J\u202e";
         assertThat(log.refused("a", "a produce request", id, "read-only", 0))
                 .contains("client 'x?[2026-01-01] INFO op=TRUNCATE??2J?'");
     }
 
     @Test
-    void aClientThatIsNotKnownIsNotNamed() {
+    void anUnknownClientIsOmittedFromTheLine() {
         assertThat(log.refused("a", "a transaction marker", null, "read-only", 0))
                 .doesNotContain("client");
     }

@@ -20,7 +20,7 @@ final class LinkCheckTest {
     private static final String USER = User.class.getName().replace('.', '/');
     private static final String PARTITION = "org/apache/kafka/common/TopicPartition";
 
-    /** Stands for a class of ours. */
+    /** Represents a class of the bridge. */
     static final class User {
         private User() {}
 
@@ -36,7 +36,7 @@ final class LinkCheckTest {
     }
 
     @Test
-    void linksWithAllMembersThere() throws IOException {
+    void linksIfAllMembersExist() throws IOException {
         LinkReport report = check(
                 Map.of(), "", DeclaredMember.method("org.apache.kafka.common.TopicPartition", "partition", "\\(\\)I"));
         assertThat(report.problems()).isEmpty();

@@ -38,7 +38,7 @@ class AllowedPeersTest {
     }
 
     @Test
-    void unknownUsersAreNamedAndLetNobodyIn() throws Exception {
+    void unknownUsersAreReportedAndAdmitNoPeer() throws Exception {
         AllowedPeers peers = new AllowedPeers(List.of("no-such-user"), 0);
         assertThat(peers.unresolved()).containsExactly("no-such-user");
         assertThat(peers.permits(user("root"), TimeUnit.MINUTES.toNanos(2))).isFalse();

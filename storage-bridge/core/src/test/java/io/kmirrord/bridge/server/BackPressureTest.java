@@ -26,7 +26,7 @@ class BackPressureTest {
             Map.of("buffer.memory.bytes", "1048576", "max.frame.bytes", "524288", "frame.timeout.ms", "300");
 
     @Test
-    void whileTheBudgetIsUsedUpConnectionsAreNotReadAndSmallRequestsOfOthersGoOn() throws Exception {
+    void anExhaustedBudgetPausesReadsButSmallRequestsOfOtherPeersContinue() throws Exception {
         try (ServerFixture fixture = new ServerFixture(SMALL)) {
             CountDownLatch go = new CountDownLatch(1);
             fixture.operations.script(request -> {
@@ -45,7 +45,7 @@ class BackPressureTest {
             for (int i = 0; i < 20; i++) {
                 other.send(ServerFixture.await(7, 10), Response.Awaited.class).get(10, TimeUnit.SECONDS);
             }
-            // Longer than frame.timeout.ms: a pause is no fault of the peer.
+            // Longer than frame.timeout.ms: a pause is not the peer's fault.
             long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(700);
             await("the frame timeout to pass", () -> System.nanoTime() - untilNs > 0);
             assertThat(fixture.server().memory().inUseBytes()).isBetween(750_000L, 1_048_576L);
@@ -65,7 +65,7 @@ class BackPressureTest {
     }
 
     @Test
-    void theLargestFrameGetsItsTurnAmongManySmallOnes() throws Exception {
+    void theLargestFrameIsNotStarvedByManySmallOnes() throws Exception {
         try (ServerFixture fixture = new ServerFixture(SMALL)) {
             List<BridgeClient> clients = List.of(fixture.client(), fixture.client(), fixture.client());
             List<CompletableFuture<Response.Appended>> answers = new ArrayList<>();
@@ -82,7 +82,7 @@ class BackPressureTest {
     }
 
     @Test
-    void requestsOfAConnectionThatIsGoneAreNotCarriedOutAndGiveTheirMemoryBack() throws Exception {
+    void requestsOfAClosedConnectionAreNotExecutedAndReleaseTheirMemory() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             CountDownLatch begun = new CountDownLatch(1);
             CountDownLatch go = new CountDownLatch(1);
@@ -109,7 +109,7 @@ class BackPressureTest {
     }
 
     @Test
-    void manyPeersThatDoNotReadTheirAnswersHoldNoMoreThanTheBudgetTogether() throws Exception {
+    void unreadResponsesOfManyPeersTogetherStayWithinTheBudget() throws Exception {
         Map<String, String> settings = Map.of("max.frame.bytes", "4194304", "buffer.memory.bytes", "8388608");
         try (ServerFixture fixture = new ServerFixture(settings)) {
             List<RawPeer> peers = new ArrayList<>();
@@ -134,7 +134,8 @@ class BackPressureTest {
             await(
                     "their end",
                     () -> fixture.server().counters().requestsInFlight.get() == 0);
-            // One more for each thread that had looked before; less what the kernel took of each answer since.
+            // Plus one for each thread that had already checked; minus the part of each response that the kernel has
+            // since accepted.
             assertThat(fixture.server().counters().unreadBytes.get())
                     .isBetween(4_000_000L, 8_388_608L + 5 * 4_100_000L);
         }
@@ -142,7 +143,7 @@ class BackPressureTest {
 
     /** As objects, the fields of a request take many times the bytes of its frame. */
     @Test
-    void requestsWithoutRecordsAreBoundedEachAndTogether() throws Exception {
+    void requestsWithoutRecordsAreBoundedIndividuallyAndInTotal() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             CountDownLatch go = new CountDownLatch(1);
             fixture.operations.script(request -> {
@@ -179,7 +180,7 @@ class BackPressureTest {
     }
 
     @Test
-    void aPeerThatDoesNotReadItsAnswersIsHeldBackThenClosed() throws Exception {
+    void aPeerThatDoesNotReadItsResponsesIsThrottledThenDisconnected() throws Exception {
         // One response must exceed the socket's buffer, of up to 2 MiB, or the kernel may take all of them.
         Map<String, String> settings = Map.of("max.frame.bytes", "4194304", "frame.timeout.ms", "500");
         try (ServerFixture fixture = new ServerFixture(settings)) {
@@ -189,7 +190,7 @@ class BackPressureTest {
                 peer.send(i + 2, new Request.Read(ServerFixture.partition(i), 0, 4_000_000));
             }
             await("the close", () -> fixture.server().counters().connections.get() == 0);
-            // Those read before the output was full, and one per thread that was under way.
+            // The requests that were read before the output was full, and one per thread that was running.
             assertThat(fixture.operations.ran).hasSizeLessThan(10);
         }
     }

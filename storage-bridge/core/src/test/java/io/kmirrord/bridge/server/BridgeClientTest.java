@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BridgeClientTest {
 
     @Test
-    void theClientConnectsAgainAfterTheServerIsBackAndWhatWasInFlightFails() throws Exception {
+    void theClientReconnectsAfterAServerRestartAndInFlightRequestsFail() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             CountDownLatch go = new CountDownLatch(1);
             fixture.operations.script(request -> {
@@ -68,7 +68,7 @@ class BridgeClientTest {
     }
 
     @Test
-    void aRequestThatMeetsAClosingServerIsLostAndNotOverloaded() throws Exception {
+    void aRequestToAClosingServerFailsAsDisconnectedAndNotAsOverloaded() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             BridgeClient client = fixture.client();
             client.hello().get(10, TimeUnit.SECONDS);
@@ -84,7 +84,7 @@ class BridgeClientTest {
     }
 
     @Test
-    void withoutABridgeRequestsFailAtOnceAndSayWhy() throws Exception {
+    void withoutABridgeRequestsFailImmediatelyWithTheReason() throws Exception {
         Path nowhere = Files.createTempDirectory("kmw").resolve("no.sock");
         try (BridgeClient client = BridgeClients.connect(ClientConfig.of(nowhere, "test"))) {
             Sent sent = new Sent(client, append(0, 0, ByteBuffer.allocate(10)));
@@ -121,7 +121,7 @@ class BridgeClientTest {
     }
 
     @Test
-    void bytesInFlightAreBoundedAndALargeRequestAloneIsLetThrough() throws Exception {
+    void bytesInFlightAreBoundedButASingleLargeRequestIsAdmitted() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             CountDownLatch go = new CountDownLatch(1);
             fixture.operations.script(request -> {
@@ -197,7 +197,7 @@ class BridgeClientTest {
     }
 
     @Test
-    void aFrameAboveTheLimitIsRefusedBeforeItIsSent() throws Exception {
+    void aFrameAboveTheLimitIsRejectedBeforeItIsSent() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             BridgeClient client = fixture.client(fixture.clientConfig(100_000, 1 << 20, Duration.ofSeconds(20)));
             assertThat(new Sent(client, append(0, 0, ByteBuffer.allocate(100_000))).failure())
@@ -209,7 +209,7 @@ class BridgeClientTest {
     }
 
     @Test
-    void aRequestWithoutAnswerTimesOutAndTheConnectionGoesOn() throws Exception {
+    void aRequestWithoutAResponseTimesOutAndTheConnectionStaysOpen() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             CountDownLatch go = new CountDownLatch(1);
             fixture.operations.script(request -> {
@@ -230,7 +230,7 @@ class BridgeClientTest {
     }
 
     @Test
-    void aWaitHasItsOwnTimeOnTopOfTheTimeoutOfRequests() throws Exception {
+    void aWaitAddsItsOwnTimeoutToTheRequestTimeout() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             fixture.operations.script(request -> {
                 long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(700);
@@ -243,7 +243,7 @@ class BridgeClientTest {
     }
 
     @Test
-    void anAnswerOfAnotherFormIsAnError() throws Exception {
+    void aResponseOfAnotherTypeIsAnError() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             fixture.operations.script(request -> new Response.LogStart(1));
             assertThat(new Sent(fixture.client(), begin(0)).failure()).hasMessageContaining("responded with LogStart");
@@ -251,7 +251,7 @@ class BridgeClientTest {
     }
 
     @Test
-    void aServerThatReadsNothingCostsTheConnectionAndBuffersAreFreeAgain() throws Exception {
+    void aServerThatReadsNothingIsDisconnectedAndBuffersAreReleased() throws Exception {
         try (ScriptedServer server = new ScriptedServer();
                 BridgeClient client = BridgeClients.connect(server.config(Duration.ofMillis(500)))) {
             server.answerHello(1);
@@ -266,7 +266,7 @@ class BridgeClientTest {
     }
 
     @Test
-    void garbageFromTheServerCostsTheConnectionOnly() throws Exception {
+    void garbageFromTheServerOnlyClosesTheConnection() throws Exception {
         try (ScriptedServer server = new ScriptedServer();
                 BridgeClient client = BridgeClients.connect(server.config(Duration.ofSeconds(20)))) {
             SocketChannel first = server.answerHello(1);
@@ -293,7 +293,7 @@ class BridgeClientTest {
         }
     }
 
-    /** A request that was sent, and what became of it. */
+    /** A request that was sent, and its outcome. */
     private static final class Sent {
         final AtomicInteger releases = new AtomicInteger();
         final CompletableFuture<Response> answer;
@@ -329,7 +329,7 @@ class BridgeClientTest {
         }
     }
 
-    /** A server that answers HELLO and nothing else. */
+    /** A server that responds only to HELLO. */
     private static final class ScriptedServer implements AutoCloseable {
         private final Path directory;
         private final ServerSocketChannel listening;

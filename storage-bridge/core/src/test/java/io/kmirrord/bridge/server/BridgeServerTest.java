@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 class BridgeServerTest {
 
     @Test
-    void helloTellsTheAgreedVersion() throws Exception {
+    void helloReportsTheNegotiatedVersion() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             Response.Hello hello = fixture.client().hello().get(5, TimeUnit.SECONDS);
             assertThat(hello.version()).isEqualTo(1);
@@ -130,7 +130,7 @@ class BridgeServerTest {
     }
 
     @Test
-    void differentPartitionsRunAtTheSameTimeAndAnswersComeOutOfOrder() throws Exception {
+    void differentPartitionsRunConcurrentlyAndResponsesArriveOutOfOrder() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             CountDownLatch second = new CountDownLatch(1);
             fixture.operations.script(request -> {
@@ -151,7 +151,7 @@ class BridgeServerTest {
     }
 
     @Test
-    void waitsDoNotStarveAppendsOrTruncationsAndARestartHoldsBackItsOwnPartitionOnly() throws Exception {
+    void waitsDoNotStarveAppendsOrTruncationsAndARestartBlocksOnlyItsPartition() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of("operation.threads", "1", "wait.threads", "3"))) {
             CountDownLatch go = new CountDownLatch(1);
             fixture.operations.script(request -> {
@@ -181,7 +181,7 @@ class BridgeServerTest {
     }
 
     @Test
-    void anErrorInsideAnOperationIsInternalAndTheConnectionGoesOn() throws Exception {
+    void anErrorInsideAnOperationIsInternalAndTheConnectionStaysOpen() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             fixture.operations.script(request -> {
                 throw new NoSuchMethodError("member of another broker version");
@@ -197,7 +197,7 @@ class BridgeServerTest {
     }
 
     @Test
-    void aRefusalArrivesWithCodeValueAndMessage() throws Exception {
+    void aRejectionArrivesWithCodeValueAndMessage() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             fixture.operations.script(request -> {
                 throw new BridgeException(ErrorCode.OFFSET_MISMATCH, 77, "end offset 77, expected 5");
@@ -210,7 +210,7 @@ class BridgeServerTest {
     }
 
     @Test
-    void tooManyRequestsInFlightAreRefusedAsOverloaded() throws Exception {
+    void tooManyRequestsInFlightAreRejectedAsOverloaded() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of("max.requests.in.flight", "3"))) {
             CountDownLatch go = new CountDownLatch(1);
             fixture.operations.script(request -> {
@@ -231,7 +231,7 @@ class BridgeServerTest {
     }
 
     @Test
-    void anAnswerAboveTheLargestFrameIsARefusalAndOneBelowArrives() throws Exception {
+    void aResponseAboveTheLargestFrameIsRejectedAndOneBelowArrives() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of("max.frame.bytes", "1000000"))) {
             fixture.operations.script(
                     request -> new Response.Records(1, 2, ByteBuffer.allocate(((Request.Read) request).maxBytes())));
@@ -248,7 +248,7 @@ class BridgeServerTest {
     }
 
     @Test
-    void closeReturnsInASecondAndInterruptsNobody() throws Exception {
+    void closeReturnsWithinASecondAndInterruptsNoThread() throws Exception {
         CountDownLatch started = new CountDownLatch(1);
         CountDownLatch go = new CountDownLatch(1);
         CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
@@ -276,7 +276,7 @@ class BridgeServerTest {
     }
 
     @Test
-    void everyThreadIsADaemonWithTheNameOfTheBridge() throws Exception {
+    void everyThreadIsADaemonThreadNamedAfterTheBridge() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             CompletableFuture<Thread> operation = new CompletableFuture<>();
             fixture.operations.script(request -> {
@@ -296,7 +296,7 @@ class BridgeServerTest {
     }
 
     @Test
-    void eachMutatingOperationIsOneAuditLineAndAppendsAreNone() throws Exception {
+    void eachMutatingOperationExceptAppendWritesOneAuditLine() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             fixture.operations.script(request -> request instanceof Request.Begin
                     ? new Response.Begun(1, 0, 0, 0, -1)

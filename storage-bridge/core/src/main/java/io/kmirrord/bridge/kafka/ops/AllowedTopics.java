@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The topics that may become mirrors on this node: names in which {@code *} stands for any characters. Internal topics
- * never may, whatever the names say. Immutable.
+ * The topics that may become mirror topics on this node, as patterns in which {@code *} stands for any characters. Internal topics are
+ * never allowed, regardless of the patterns. Immutable.
  *
  * @param names at least one
  */
@@ -22,9 +22,9 @@ public record AllowedTopics(List<String> names) {
     }
 
     /**
-     * Reads names that commas separate.
+     * Parses a comma-separated list of names.
      *
-     * @throws IllegalArgumentException naming what can be no topic
+     * @throws IllegalArgumentException naming the entry that cannot be a topic name
      */
     static AllowedTopics parse(String text) {
         List<String> names =
@@ -39,13 +39,13 @@ public record AllowedTopics(List<String> names) {
         return new AllowedTopics(names);
     }
 
-    /** Returns whether a topic may become a mirror. */
+    /** Returns whether a topic may become a mirror topic. */
     boolean allows(String topic) {
         return !TopicRules.isInternal(topic) && names.stream().anyMatch(name -> Wildcards.matches(name, topic));
     }
 
     /**
-     * Refuses what would make a topic a mirror, or remove or write records of one.
+     * Rejects a request that would mirror a disallowed topic, or remove or write its records.
      *
      * @throws BridgeException {@link ErrorCode#INTERNAL_TOPIC} or {@link ErrorCode#TOPIC_NOT_ALLOWED}
      */

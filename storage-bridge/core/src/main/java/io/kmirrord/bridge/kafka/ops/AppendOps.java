@@ -95,8 +95,8 @@ final class AppendOps {
     private Response.Appended lockAndAppend(Replica replica, Request.Append request, BatchScan scan)
             throws BridgeException {
         synchronized (replica.slot()) {
-            // The order of the two locks is that of Partition.runCallbackIfFutureReplicaCaughtUp, which swaps a moved
-            // log in: the other way round it and we would wait for each other.
+            // Takes the two locks in the same order as Partition.runCallbackIfFutureReplicaCaughtUp, which swaps in a
+            // moved log. The opposite order would deadlock.
             synchronized (replica.futureLogLock()) {
                 Lock lock = replica.readLock();
                 lock.lock();
@@ -190,7 +190,7 @@ final class AppendOps {
         }
     }
 
-    /** Writes in pieces that fit a segment, since the broker takes no larger ones. */
+    /** Writes in chunks that fit into a segment, because the broker rejects larger ones. */
     private static void write(Replica replica, UnifiedLog log, ByteBuffer records, int leaderEpoch)
             throws BridgeException {
         int segmentBytes = log.config().segmentSize();
@@ -212,7 +212,8 @@ final class AppendOps {
             complete = true;
         } finally {
             if (!complete) {
-                // The broker records epochs before it writes: those of a batch that it then refused must not stay.
+                // The broker records epochs before it writes, so the epochs of a batch that it then rejected must be
+                // removed.
                 log.leaderEpochCache().truncateFromEndAsyncFlush(log.logEndOffset());
             }
         }

@@ -28,7 +28,7 @@ final class AwaitOp {
         this.replicas = replicas;
     }
 
-    /** Result of one check: the answer if it is there, the high watermark, and whether that was raised. */
+    /** The result of one check: the response if it is ready, the high watermark, and whether the high watermark was raised. */
     private record Check(Response.@Nullable Awaited answer, long highWatermark, boolean raised) {}
 
     Response.Awaited await(Request.Await request) throws BridgeException {
@@ -97,8 +97,8 @@ final class AwaitOp {
     /**
      * Waits for the barrier of a truncation, or of a step of RESTART_AT.
      *
-     * @throws BridgeException {@link ErrorCode#TIMEOUT} naming the replicas; the step stays done and appends stay held. {@link
-     *     ErrorCode#FENCED_LEADER_EPOCH} once out-of-sync replicas have been recorded as untrusted
+     * @throws BridgeException {@link ErrorCode#TIMEOUT} naming the replicas; the step stays done and appends stay blocked.
+     *     {@link ErrorCode#FENCED_LEADER_EPOCH} once out-of-sync replicas have been recorded as untrusted
      */
     void barrier(Replica replica, int leaderEpoch, long deadlineNanos) throws BridgeException {
         long startNanos = System.nanoTime();

@@ -6,7 +6,8 @@ import io.kmirrord.bridge.wire.ErrorCode;
 import java.nio.ByteBuffer;
 
 /**
- * Headers of a chunk of record batches; nothing is decompressed and no checksum is taken, the broker does that when it appends. Immutable.
+ * Headers of a chunk of record batches; nothing is decompressed and no checksum is verified, because the broker does that when it appends.
+ * Immutable.
  *
  * <pre>
  * byte of a batch  0            8       12     16     17   21          23               57      61
@@ -17,7 +18,7 @@ import java.nio.ByteBuffer;
  * @param records sum of the counts in the headers
  * @param firstBaseOffset base offset of the first batch
  * @param firstLastOffset last offset of the first batch
- * @param firstEpoch lowest epoch: epochs never fall within a chunk
+ * @param firstEpoch lowest epoch: epochs never decrease within a chunk
  * @param lastEpoch highest epoch
  * @param largestBatch size in bytes of the largest batch
  */
@@ -99,9 +100,9 @@ record BatchScan(
     }
 
     /**
-     * Returns the size in bytes of the batch that begins at a byte of the buffer.
+     * Returns the size in bytes of the batch that starts at a position in the buffer.
      *
-     * @throws BridgeException if no whole batch of magic 2 begins there
+     * @throws BridgeException if no whole batch of magic 2 starts there
      */
     static int sizeOf(ByteBuffer chunk, int at) throws BridgeException {
         int left = chunk.limit() - at;
@@ -148,7 +149,7 @@ record BatchScan(
         return at - chunk.position();
     }
 
-    /** Returns the bytes of whole batches from position on; a batch that the limit cuts is left out. */
+    /** Returns the size of the complete batches from the buffer's position; a batch that extends past the limit is excluded. */
     static int wholeBytes(ByteBuffer chunk) {
         int at = chunk.position();
         while (chunk.limit() - at >= LOG_OVERHEAD) {

@@ -46,7 +46,7 @@ final class CleanerCheckpoints {
 
     /** Returns checkpoints that are current for the logs in a directory. No lock of the broker may be held. */
     Map<TopicPartition, Long> of(String logDir) throws BridgeException {
-        // Before the read, so that a concurrent change invalidates what is read.
+        // Before the read, so that a concurrent change invalidates the result.
         Version version = version(logDir);
         Cached cached = byLogDir.get(logDir);
         if (cached != null && cached.version().equals(version)) {

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a cut from losing keys: where the cleaner has passed the cut, it has removed records in favour of ones that
- * the cut would remove (hazards.md#cut-after-compaction). Thread-safe.
+ * Prevents a truncation from losing keys. If the log cleaner has passed the truncation offset, it has removed records in favour of newer
+ * ones that the truncation would remove (hazards.md#cut-after-compaction). Thread-safe.
  */
 final class CleanerGuard {
     private static final Logger LOG = LoggerFactory.getLogger(CleanerGuard.class);
@@ -43,7 +43,7 @@ final class CleanerGuard {
         return cached.of(logDir);
     }
 
-    /** Returns how far the cleaner has passed a log, or -1. The truncation of a compacted log does not rely on the cache. */
+    /** Returns the offset up to which a log has been cleaned, or -1. The truncation of a compacted log does not rely on the cache. */
     long checkpoint(UnifiedLog log, boolean truncating) throws BridgeException {
         return (truncating && log.config().compact ? readCheckpoints() : checkpoints(log.parentDir()))
                 .getOrDefault(log.topicPartition(), -1L);
@@ -60,8 +60,8 @@ final class CleanerGuard {
     }
 
     /**
-     * Keeps the cleaner off a log until closed; waits until it has let go of it. No lock of the broker is held.
-     * Pauses nest, so that the pause which the cut itself makes is harmless.
+     * Pauses the cleaning of a log until the result is closed, and waits until the cleaner has released the log. No lock of the broker is
+     * held. Pauses nest, so the pause of the truncation itself is harmless.
      */
     Pause pause(Replica replica) throws BridgeException {
         LogCleaner cleaner = node.line().partition().cleaner(node.replicaManager());
@@ -82,7 +82,7 @@ final class CleanerGuard {
      * Returns the lowest base offset of a segment that the cleaner cannot have passed, or {@link Long#MAX_VALUE} if there is none.
      *
      * @param baseOffsets ascending
-     * @param checkpoint above the limit if the cleaner got there before the limit was set
+     * @param checkpoint above the limit if the cleaner passed the limit before the limit was set
      */
     static long bound(List<Long> baseOffsets, long checkpoint, long limit) {
         long bound = Long.MAX_VALUE;
@@ -94,7 +94,7 @@ final class CleanerGuard {
         return bound;
     }
 
-    /** The time in which the cleaner is kept off. */
+    /** The period during which cleaning is paused. */
     final class Pause implements AutoCloseable {
         private final TopicPartition name;
         private final @Nullable LogCleaner cleaner;
@@ -104,7 +104,10 @@ final class CleanerGuard {
             this.cleaner = cleaner;
         }
 
-        /** Rejects a cut that removes what the cleaner may have acted on. Reads the log, so no lock of the broker may be held. */
+        /**
+         * Rejects a truncation that removes records on which the cleaner may have acted. Reads the log, so no lock of the broker may be
+         * held.
+         */
         void check(Replica replica, long offset) throws BridgeException {
             UnifiedLog log = replica.log();
             long passed = checkpoint(log, true);

@@ -26,7 +26,10 @@ import org.apache.kafka.controller.QuorumController;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.jspecify.annotations.Nullable;
 
-/** LIMIT_CLEANER, RELEASE_CLEANER and HOLD_COMPACTION, at the active controller. Paced (hazards.md#metadata-overload). Thread-safe. */
+/**
+ * Serves LIMIT_CLEANER, RELEASE_CLEANER and HOLD_COMPACTION on the active controller. Rate-limited (hazards.md#metadata-overload).
+ * Thread-safe.
+ */
 final class CleanerLimitRecords {
     /** With the chunks of the largest request, this stays below the metadata log's batch limit of 8 MiB. */
     private static final int MAX_MIRROR_NAME = 1_000;
@@ -142,7 +145,7 @@ final class CleanerLimitRecords {
         }));
     }
 
-    /** Returns the value to store. A hold proves that no cleaner has run since the stop, so one that has lapsed is never revived. */
+    /** Returns the value to store. A hold proves that no cleaner has run since the stop, so an expired hold is never renewed. */
     static @Nullable String held(
             Request.HoldCompaction request, @Nullable Fence fence, @Nullable String present, long nowMs) {
         if (fence == null || !fence.ref().equals(request.ref()) || fence.stopEpoch() < 0) {

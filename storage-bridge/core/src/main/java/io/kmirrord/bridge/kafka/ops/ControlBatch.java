@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Writes record batches that hold one control record (magic 2, no compression). Written by hand since the broker's own
- * builder refuses control types that it does not know. Stateless.
+ * Writes record batches that hold one control record (magic 2, no compression). They are encoded directly, because the broker's own builder
+ * rejects control types that it does not know. Stateless.
  */
 final class ControlBatch {
     /** ABORT, org.apache.kafka.common.record.ControlRecordType. */
@@ -55,8 +55,8 @@ final class ControlBatch {
     }
 
     /**
-     * Returns the mark, which has no producer (KIP-1279; a producer id >= 0 is refused). Its value is version 0, padded to the
-     * length of a transaction marker's, because old clients decode every control record as one.
+     * Returns the mark, which has no producer (KIP-1279; a producer id >= 0 is rejected). Its value is version 0, padded to the length of a
+     * transaction marker's, because old clients decode every control record as one.
      */
     static ByteBuffer mark(long timestampMs) {
         ByteBuffer value = ByteBuffer.allocate(6).putShort(VALUE_VERSION).putInt(0);

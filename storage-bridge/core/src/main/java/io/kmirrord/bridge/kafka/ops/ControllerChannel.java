@@ -24,17 +24,17 @@ import org.apache.kafka.server.common.NodeToControllerChannelManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends calls to the bridge of the active controller, over a connection of the kind that every broker keeps to it. Kafka has
- * one request under way on it; calls that come meanwhile travel together in the next. A call that nobody answers, as during an
- * election, is sent again until its time is up, so it may be carried out more than once. Thread-safe.
+ * Sends calls to the bridge of the active controller, over the same kind of connection that every broker keeps to it. Kafka allows one
+ * in-flight request on it; calls that arrive in the meantime are batched into the next request. A call that gets no response, for example
+ * during an election, is resent until it times out, so it may be executed more than once. Thread-safe.
  */
 final class ControllerChannel {
 
-    /** An election takes 2 to 4 s, and a controller that hangs is noticed only by this. */
+    /** An election takes 2 to 4 s, and only this timeout detects a hung controller. */
     private static final long ATTEMPT_MS = 5_000;
 
     private static final int MOST_CALLS = 64;
-    /** Enough for some 2,000 partitions, which a controller raises in about a second. */
+    /** Enough for about 2,000 partitions, whose epochs a controller raises in about a second. */
     private static final int MOST_BYTES = 16_384;
 
     private final BrokerNode node;
@@ -55,9 +55,9 @@ final class ControllerChannel {
     }
 
     /**
-     * Makes a channel; it connects with the first call.
+     * Creates a channel, which connects on the first call.
      *
-     * @param patience after which a call that was not answered is not sent again
+     * @param patience the time after which a call without a response is no longer resent
      */
     ControllerChannel(BrokerNode node, Duration patience) {
         this.node = node;
@@ -65,7 +65,7 @@ final class ControllerChannel {
         this.exchanges = ControllerThreads.pool("channel", 1);
     }
 
-    /** Returns the answer, or a refusal; never fails. */
+    /** Returns the response or a rejection; never fails. */
     CompletableFuture<Response> send(Request request) {
         Call call = new Call(ControllerFrames.of(request), System.nanoTime() + patienceNs);
         waiting.add(call);
@@ -73,7 +73,7 @@ final class ControllerChannel {
         return call.answer;
     }
 
-    /** Runs once for each call; most find that an earlier run took their call along. */
+    /** Runs once for each call. Most runs find that an earlier run has already sent their call. */
     private void exchange() {
         List<Call> calls = next();
         try {
@@ -108,7 +108,7 @@ final class ControllerChannel {
         return calls;
     }
 
-    /** Answers a call whose time is up; returns whether it is. */
+    /** Completes a call if it has timed out, and returns whether it has. */
     private static boolean endIfLate(Call call) {
         boolean late = System.nanoTime() - call.deadlineNs >= 0;
         if (late) {
@@ -118,7 +118,7 @@ final class ControllerChannel {
         return late;
     }
 
-    /** Returns nothing if nobody answered in time. */
+    /** Returns empty if no response arrived in time. */
     private Optional<ClientResponse> attempt(List<Call> calls) throws Exception {
         Answer answer = new Answer();
         List<byte[]> frames = calls.stream().map(call -> call.frame).toList();
@@ -144,7 +144,7 @@ final class ControllerChannel {
         return present;
     }
 
-    /** Called on a thread of Kafka whose failure ends the broker: takes the response and does nothing else. */
+    /** Called on a Kafka thread whose failure terminates the broker, so it only stores the response. */
     private static final class Answer implements ControllerRequestCompletionHandler {
         private final CompletableFuture<Optional<ClientResponse>> future = new CompletableFuture<>();
 
@@ -158,12 +158,12 @@ final class ControllerChannel {
             take(null);
         }
 
-        @SuppressWarnings("EmptyCatch") // who waits for the answer gives up by itself
+        @SuppressWarnings("EmptyCatch") // the thread that waits for the response has its own timeout
         private void take(@Nullable ClientResponse response) {
             try {
                 future.complete(Optional.ofNullable(response));
             } catch (Throwable e) {
-                // Anything thrown here would end the broker.
+                // Anything thrown here would terminate the broker.
             }
         }
     }

@@ -18,12 +18,12 @@ import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.apache.kafka.server.common.MetadataVersion;
 
 /**
- * Writes to the metadata log through the active controller. A decision runs on the controller's event thread, so that
- * it sees events before it, committed or not. Whatever it throws is caught: an exception would count as a fault of the
- * controller and cost it its leadership, or its life. Thread-safe.
+ * Writes to the metadata log through the active controller. A decision runs on the controller's event thread, so that it sees all earlier
+ * events, committed or not. Anything that it throws is caught, because an exception would count as a controller fault, and make the
+ * controller resign or terminate. Thread-safe.
  */
 final class ControllerEvents {
-    /** Within what Kafka writes as one batch (QuorumController.MAX_RECORDS_PER_USER_OP is 10,000). */
+    /** Below Kafka's limit for one batch (QuorumController.MAX_RECORDS_PER_USER_OP is 10,000). */
     static final int MAX_RECORDS = 9_000;
 
     private static final long EVENT_DEADLINE_SECONDS = 20;
@@ -32,7 +32,7 @@ final class ControllerEvents {
     private final BrokerNode node;
     private final ControllerMembers members;
 
-    /** Decides which records to write; none is a no-op. Must not block. */
+    /** Decides which records to write; an empty list is a no-op. Must not block. */
     interface Decision {
         List<ApiMessageAndVersion> decide(QuorumController controller, MetadataVersion version) throws BridgeException;
     }
@@ -47,11 +47,11 @@ final class ControllerEvents {
     }
 
     /**
-     * Decides, writes and waits until it is committed.
+     * Runs a decision, writes its records, and waits until they are committed.
      *
      * @return the offset of the metadata log at which the outcome is in force
-     * @throws BridgeException of the decision, or {@link ErrorCode#NOT_CONTROLLER} or {@link ErrorCode#TIMEOUT}, after
-     *     which it may still be written
+     * @throws BridgeException from the decision, or {@link ErrorCode#NOT_CONTROLLER} or {@link ErrorCode#TIMEOUT}, after which the records
+     *     may still be written
      */
     long write(String name, Decision decision) throws BridgeException {
         QuorumController controller = node.controller();

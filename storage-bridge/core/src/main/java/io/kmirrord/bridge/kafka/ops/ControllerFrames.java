@@ -18,9 +18,9 @@ import org.apache.kafka.clients.ClientResponse;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AllocateProducerIdsResponse;
 
-/** Frames between two bridges: the same as on the socket. Pure. */
+/** Encodes and decodes the frames between two bridges, which have the same format as on the socket. Pure. */
 final class ControllerFrames {
-    /** It is not used to match answers: they come in the order of the calls. */
+    /** Not used to match responses, which arrive in the order of the calls. */
     private static final int ID = 1;
 
     private ControllerFrames() {}
@@ -44,7 +44,7 @@ final class ControllerFrames {
         return Frames.decodeRequest(FrameHeader.read(in, Integer.MAX_VALUE), in);
     }
 
-    /** Returns as many answers as there were calls, whatever came back. */
+    /** Returns exactly one response per call, regardless of what was received. */
     static List<Response> answers(ClientResponse response, int calls) {
         List<byte[]> frames = response.responseBody() instanceof AllocateProducerIdsResponse body
                 ? ControllerEnvelope.answers(body.data())

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The channel of this node to the active controller, and its probes of all voters. Thread-safe. */
 final class ControllerLinks {
-    /** Together with an attempt that has begun by then, below the 30 s that clients of the bridge wait. */
+    /** Even with an attempt that has started by then, this stays below the 30 s timeout of the bridge's clients. */
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     private final BrokerNode node;
@@ -27,7 +27,7 @@ final class ControllerLinks {
         this.active = new ControllerChannel(node, PATIENCE);
     }
 
-    /** Has the active controller carry out a request, through elections if need be. Blocks. */
+    /** Executes a request on the active controller, and retries across elections if necessary. Blocks. */
     Response askActive(Request request) throws BridgeException {
         Response response = active.send(request).join();
         if (response instanceof Response.Refused refusal) {
@@ -36,7 +36,7 @@ final class ControllerLinks {
         return response;
     }
 
-    /** Asks controllers for HELLO, all at the same time and once. Blocks. */
+    /** Sends HELLO to the controllers concurrently, once each. Blocks. */
     Response.ControllersChecked check(Request.CheckControllers request) {
         Map<Integer, CompletableFuture<Optional<String>>> results = new LinkedHashMap<>();
         for (int voter : request.nodeIds()) {

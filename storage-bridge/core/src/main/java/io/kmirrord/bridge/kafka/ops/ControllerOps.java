@@ -17,9 +17,9 @@ import org.apache.kafka.controller.QuorumController;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.jspecify.annotations.Nullable;
 
-/** PUT_FENCE, MOVE_FENCE, ADVANCE_FENCE and RESERVE_PRODUCER_IDS, at the active controller. Thread-safe. */
+/** Serves PUT_FENCE, MOVE_FENCE, ADVANCE_FENCE and RESERVE_PRODUCER_IDS on the active controller. Thread-safe. */
 final class ControllerOps {
-    /** Far below what would exhaust the ids, far above what a cluster hands out. */
+    /** Far below the largest producer id, and far above any id that a cluster allocates. */
     private static final long MAX_PRODUCER_ID = 1L << 62;
 
     private final ControllerEvents events;
@@ -71,7 +71,7 @@ final class ControllerOps {
         return topic;
     }
 
-    /** {@code partitions} is what the caller believes and wants checked, or -1. */
+    /** {@code partitions} is the partition count that the caller expects, or -1 to skip that check. */
     private List<ApiMessageAndVersion> decide(QuorumController controller, UUID topicId, Fence fence, int partitions)
             throws BridgeException {
         ControllerMembers.TopicState topic = topic(controller, topicId);

@@ -59,7 +59,7 @@ final class ControllerProbe {
         this.voter = voter;
     }
 
-    /** Returns what is wrong with the voter, within about 15 s; never fails. Concurrent callers share one probe. */
+    /** Returns the voter's problem, if any, within about 15 s; never fails. Concurrent callers share one probe. */
     synchronized CompletableFuture<Optional<String>> check() {
         if (last.isDone()) {
             last = CompletableFuture.supplyAsync(this::probe, thread);

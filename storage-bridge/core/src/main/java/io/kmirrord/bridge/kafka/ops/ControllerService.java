@@ -15,8 +15,8 @@ import java.util.concurrent.RejectedExecutionException;
 import org.apache.kafka.common.errors.NotControllerException;
 
 /**
- * Carries out on a controller what the bridges of other nodes ask for: operations of the controller, and HELLO, which also one
- * that is not active answers. Thread-safe.
+ * Executes the requests of other nodes' bridges on a controller: the controller operations, and HELLO, which a standby controller also
+ * serves. Thread-safe.
  */
 public final class ControllerService implements ControllerEnvelope.Service {
     /** Each waits for a commit of the metadata log. */
@@ -25,7 +25,7 @@ public final class ControllerService implements ControllerEnvelope.Service {
     private final Operations operations;
     private final ExecutorService threads = ControllerThreads.pool("controller", THREADS);
 
-    /** Carries out one request on this node. */
+    /** Executes one request on this node. */
     public interface Operations {
         Response handle(Request request) throws BridgeException;
     }
@@ -65,7 +65,7 @@ public final class ControllerService implements ControllerEnvelope.Service {
             return operations.handle(request);
         } catch (BridgeException e) {
             if (e.code() == ErrorCode.NOT_CONTROLLER) {
-                // Kafka closes the connection and asks the next controller, with all calls of the request.
+                // Kafka closes the connection and sends all calls of the request to the next controller.
                 throw new NotControllerException(e.getMessage());
             }
             return Response.Refused.of(e);

@@ -7,14 +7,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Threads that wait for a controller: daemons that end when idle. Stateless. */
+/** Creates the threads that wait for a controller. They are daemon threads that exit when idle. Stateless. */
 final class ControllerThreads {
-    /** More than the requests that a bridge lets in. */
+    /** More than the number of requests that a bridge admits. */
     private static final int MOST_WAITING = 10_000;
 
     private ControllerThreads() {}
 
-    /** Returns a pool that throws {@link RejectedExecutionException} while too much waits. */
+    /** Returns a pool that throws {@link RejectedExecutionException} while its queue is full. */
     static ExecutorService pool(String role, int threads) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 threads, threads, 60, TimeUnit.SECONDS, new LinkedBlockingQueue<>(MOST_WAITING), task -> {

@@ -30,8 +30,8 @@ import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * CREATE_TOPIC: what stock code would write, with the source's topic id, the first leader epoch and the fence, in one
- * atomic batch. VALIDATE_TOPIC makes the same decision and discards its records. Thread-safe.
+ * Serves CREATE_TOPIC. It writes the records that unmodified Kafka would write, with the source's topic id, the first leader epoch and the
+ * fence, in one atomic batch. VALIDATE_TOPIC makes the same decision and discards its records. Thread-safe.
  */
 final class CreateTopicOp {
     private final ControllerEvents events;
@@ -102,7 +102,9 @@ final class CreateTopicOp {
         return records;
     }
 
-    /** Returns what a client would send. The constructors of the collections are the same in every broker line; add() is not. */
+    /**
+     * Returns the request that a client would send. The constructors of the collections are the same in every Kafka version; add() is not.
+     */
     private static CreateTopicsRequestData stockRequest(Request.CreateTopic request) {
         List<CreatableTopicConfig> configs = new ArrayList<>();
         request.configs()
@@ -117,7 +119,7 @@ final class CreateTopicOp {
                 .setTopics(new CreatableTopicCollection(List.of(topic).iterator()));
     }
 
-    /** Returns whether the topic exists, made by this request or earlier; refuses where another has its name or id. */
+    /** Returns whether the topic exists, created by this request or earlier. Rejects the request if another topic has its name or id. */
     private boolean isThere(QuorumController controller, Request.CreateTopic request, Uuid id, @Nullable Fence fence)
             throws BridgeException {
         ControllerMembers.TopicState sameId = members.topic(controller, id);
@@ -145,9 +147,9 @@ final class CreateTopicOp {
     }
 
     /**
-     * Kafka never gives an id twice, so a broker that was away takes the log dir of the deleted topic for the new one's
-     * (hazards.md#returning-replica): all must be there, and the epochs must be above those of the old life. Returns
-     * the lowest that is.
+     * Returns the lowest leader epoch for a topic whose id was used before. Kafka never reuses an id, so a broker that was down would
+     * mistake the deleted topic's log directory for the new topic's (hazards.md#returning-replica). All brokers must therefore be running,
+     * and the epochs must be above those of the deleted topic.
      */
     private int lowestAgain(QuorumController controller, Request.CreateTopic request, Fence leftOver)
             throws BridgeException {

@@ -9,13 +9,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out when no follower can still append what a cut removed: a response with the old data may be on its way while the leader has the
- * follower at the cut already.
+ * Detects when no follower can still append records that a truncation removed. A fetch response with the old data may be in flight even
+ * though the leader already sees the follower at the truncation offset.
  *
- * <p>No clock (hazards.md#proof-of-a-cut): each fetch of a follower puts a new state object in place of the old one. A
- * fetch may have read before the cut and be recorded after it, since Kafka reads under the partition's lock and records
- * after it (Partition .fetchRecords). The fetch after that one was sent later, so two changes since the cut always
- * suffice. One suffices where the follower had fetched above the cut: it comes back to the cut only after it truncated.
+ * <p>It uses no clock (hazards.md#proof-of-a-cut): each fetch of a follower replaces its state object with a new one. A fetch may have read
+ * before the truncation and be recorded after it, because Kafka reads under the partition's lock and records after releasing it
+ * (Partition.fetchRecords). The following fetch was sent later, so two changes since the truncation always suffice. One suffices if the
+ * follower had fetched above the truncation offset, because it returns to that offset only after it has truncated.
  *
  * <p>A barrier ends with its leader epoch, because the daemon repeats an unfinished truncation in the next one.
  *
@@ -27,11 +27,11 @@ final class CutBarrier {
 
     /** Conditions to wait for. */
     enum Kind {
-        /** A cut. */
+        /** A truncation. */
         CUT,
-        /** A cut that was made in an earlier leader epoch. */
+        /** A truncation that was made in an earlier leader epoch. */
         REPEATED,
-        /** Nothing was removed, but a former leader can have a longer log. One fetch shows that it has not. */
+        /** Nothing was removed, but a former leader can have a longer log. One fetch shows that it does not. */
         UNCHANGED,
         /** First half of RESTART_AT: the log is empty and starts at 0. */
         EMPTIED,
@@ -63,11 +63,11 @@ final class CutBarrier {
     /**
      * Starts a barrier.
      *
-     * @param offset log end offset after the cut
+     * @param offset log end offset after the truncation
      * @param highestEpochCut highest epoch that a replica may still hold above the offset, -1 for none
      * @param assignedMustPass true if followers that are not in sync are awaited as well
-     * @param staleEpoch the last leader epoch in which a replica can have fetched what was removed
-     * @param seen every remote replica, taken under the write lock that the cut was made under
+     * @param staleEpoch the last leader epoch in which a replica can have fetched the removed records
+     * @param seen every remote replica, taken under the write lock that was held for the truncation
      */
     CutBarrier(
             Kind kind,
@@ -101,17 +101,17 @@ final class CutBarrier {
         return offset;
     }
 
-    /** Returns the highest epoch that was removed: what lies above it, Kafka's own divergence check can tell apart. */
+    /** Returns the highest epoch that was removed. Kafka's own divergence check can distinguish higher epochs. */
     int highestEpochCut() {
         return highestEpochCut;
     }
 
-    /** Returns whether it holds appends until followers that are not in sync have passed, too. */
+    /** Returns whether appends are blocked until out-of-sync followers have passed too. */
     boolean awaitsAll() {
         return assignedMustPass && kind != Kind.UNCHANGED;
     }
 
-    /** Returns whether a leader of this epoch has nothing to do with it any more. */
+    /** Returns whether the barrier no longer applies to a leader in this epoch. */
     boolean isOver(int epoch) {
         return epoch != leaderEpoch;
     }
@@ -121,10 +121,10 @@ final class CutBarrier {
     }
 
     /**
-     * Followers that have not passed.
+     * The followers that have not passed.
      *
-     * @param awaited those that a waiter waits for, empty when the barrier is passed
-     * @param all those and the ones out of sync: while there are any, only epochs above the cut ones may follow
+     * @param awaited the followers to wait for; empty when the barrier is passed
+     * @param all the awaited and the out-of-sync followers; while there are any, only epochs above the truncated ones may be appended
      */
     record Lagging(List<Integer> awaited, List<Integer> all) {
         static final Lagging NONE = new Lagging(List.of(), List.of());
@@ -142,7 +142,7 @@ final class CutBarrier {
         for (Seen now : seen) {
             Progress progress = followers.get(now.nodeId());
             if (progress == null) {
-                // Assigned since: whatever it fetched, it read after the cut. Its first fetch must be seen.
+                // Assigned after the truncation, so all its fetches read after it. Its first fetch must still be seen.
                 progress = new Progress(new Object(), Long.MAX_VALUE);
                 followers.put(now.nodeId(), progress);
             }
@@ -177,12 +177,12 @@ final class CutBarrier {
         return cameDown || progress.changes >= 2;
     }
 
-    /** Returns true if the first batch of an append may go in although the barrier is not passed. */
+    /** Returns true if the first batch of an append may be appended although the barrier is not passed. */
     boolean lets(int firstEpoch) {
         return isCut() && firstEpoch > highestEpochCut;
     }
 
-    /** Returns what hinders an append, for messages. */
+    /** Returns the reason why an append is blocked, for messages. */
     String describe(List<Integer> lagging) {
         String what = kind == Kind.EMPTIED
                 ? "the first step of a restart is waiting for its barrier"

@@ -21,8 +21,9 @@ import org.slf4j.LoggerFactory;
 import scala.Option;
 
 /**
- * TRUNCATE, and what every cut checks. Checks, the snapshot of the followers and the cut are one section under the
- * partition's write lock (hazards.md#proof-of-a-cut). The daemon paces the requests (decision 0020). Thread-safe.
+ * Serves TRUNCATE, and has the checks that all truncations share. The checks, the snapshot of the followers and the truncation form one
+ * critical section under the partition's write lock (hazards.md#proof-of-a-cut). The daemon rate-limits the requests (decision 0020).
+ * Thread-safe.
  */
 final class CutOps {
     static final Set<Phase> CUTTABLE = EnumSet.of(Phase.PREPARING, Phase.MIRRORING, Phase.STOPPING);
@@ -54,7 +55,8 @@ final class CutOps {
 
     Response.Cut truncate(Request.Truncate request) throws BridgeException {
         Replica replica = replicas.find(request.partition());
-        // Again under the lock; here so that nobody else's cleaner is paused.
+        // Checked again under the lock. This early check avoids pausing the cleaning of a topic that is not this
+        // mirror's.
         replica.checkFence(request.ref(), CUTTABLE);
         Response.Cut cut;
         try (TierGuard.Pause uploads = tiers.pause(replica)) {
@@ -155,7 +157,7 @@ final class CutOps {
         }
         UnifiedLog log = replica.log();
         int cut = Epochs.highestFrom(replica.epochs(log), offset, log.logEndOffset());
-        // A replica that has not passed an earlier barrier may hold what that one cut.
+        // A replica that has not passed an earlier barrier may hold records that the earlier truncation removed.
         int highest = Math.max(cut, replica.pendingHighestEpochCut());
         // A higher mirrored epoch is not enough: after compaction on the source, it can start above the offset.
         boolean awaitsAll = !replica.isStopping() || request.nextEpoch() <= highest;
@@ -168,8 +170,8 @@ final class CutOps {
     }
 
     /**
-     * Starts a barrier although the leader removes nothing. A replica can have what an earlier leader truncated, in any epoch below the
-     * present one (hazards.md#replica-that-missed-a-cut), or records that it never replicated when it was the leader.
+     * Starts a barrier although the leader removes nothing. A replica can have records that an earlier leader truncated, in any epoch below
+     * the current one (hazards.md#replica-that-missed-a-cut), or records that it never replicated when it was the leader.
      */
     private static void confirmEnd(Replica replica, Request.Truncate request) {
         int highest = replica.pendingHighestEpochCut();
@@ -197,8 +199,7 @@ final class CutOps {
     }
 
     /**
-     * The caller may have been paused since it read the log end: what another one appended meanwhile is not the
-     * caller's to remove.
+     * The caller may have been paused since it read the log end offset, and must not remove records that another writer has appended since.
      */
     static void checkEnd(Replica replica, long expected, long end) throws BridgeException {
         if (expected != end) {
@@ -211,7 +212,7 @@ final class CutOps {
     }
 
     /**
-     * Below or at its start, or down to no epoch at all, the log could not be distinguished from others'
+     * A log that is truncated to its start or below, or that keeps no epoch, could not be distinguished from the logs of other replicas
      * (hazards.md#cut-without-an-epoch).
      */
     private static void checkNeedsNoRestart(Replica replica, UnifiedLog log, List<EpochEntry> epochs, long offset)
@@ -242,7 +243,7 @@ final class CutOps {
         }
     }
 
-    /** A follower joins the ISR once it has come to where the leadership began: that must not lie above the log. */
+    /** A follower joins the ISR once it has reached the start offset of the leader epoch, so that offset must not be above the log end. */
     static void lowerEpochStart(Replica replica, long logEndOffset) {
         Option<Object> start = replica.partition().leaderEpochStartOffsetOpt();
         if (start.isDefined() && (Long) start.get() > logEndOffset) {

@@ -9,7 +9,7 @@ import io.kmirrord.bridge.wire.Response;
 import java.util.ArrayList;
 import java.util.List;
 
-/** DESCRIBE_BRIDGE. Thread-safe. */
+/** Serves DESCRIBE_BRIDGE. Thread-safe. */
 record DescribeBridgeOp(BrokerNode node) {
     Response.BridgeState describe() {
         DiskSpace disks = node.disks();

@@ -26,7 +26,7 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
 import scala.Option;
 import scala.jdk.javaapi.CollectionConverters;
 
-/** DESCRIBE_HOLDS, on a broker. Thread-safe. */
+/** Serves DESCRIBE_HOLDS on a broker. Thread-safe. */
 record DescribeHoldsOp(BrokerNode node) {
     /** Enough for an error message. */
     private static final int MAX_UNSETTLED = 100;

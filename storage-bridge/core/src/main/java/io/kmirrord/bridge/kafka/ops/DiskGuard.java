@@ -45,7 +45,7 @@ final class DiskGuard implements ImageListener {
     private final Supplier<MetadataImage> metadata;
     private final Map<Directory, FollowerGrant> grants = new ConcurrentHashMap<>();
 
-    /** Not those of the truncation checks, which can take seconds. */
+    /** Separate from the links of the truncation checks, which can take seconds. */
     private final Map<Incarnation, PeerLink> peers = new ConcurrentHashMap<>();
 
     private final ExecutorService renewer = ControllerThreads.pool("disks", 1);

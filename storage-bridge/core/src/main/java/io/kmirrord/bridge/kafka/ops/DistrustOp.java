@@ -22,7 +22,7 @@ import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.apache.kafka.server.common.MetadataVersion;
 
-/** Serves DISTRUST_REPLICAS at the active controller (decision 0004). Paced (hazards.md#metadata-overload). Thread-safe. */
+/** Serves DISTRUST_REPLICAS on the active controller (decision 0004). Rate-limited (hazards.md#metadata-overload). Thread-safe. */
 record DistrustOp(ControllerEvents events, EnsureEpochOp epochs, Pacer pacer) {
     /** Two for the replicas, the partition, and the highest epoch. */
     private static final int RECORDS = 4;

@@ -24,10 +24,10 @@ import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.apache.kafka.server.common.MetadataVersion;
 
 /**
- * ENSURE_EPOCH: rewrites the record of a partition as it is, with a higher leader epoch and the next partition epoch,
- * since brokers skip a record whose partition epoch did not grow. One event at a time, paced
- * (hazards.md#metadata-overload); calls that come meanwhile share the next event, so that thousands of partitions that
- * stop together do not wait for a commit each. Thread-safe.
+ * Serves ENSURE_EPOCH. It rewrites a partition's record with a higher leader epoch and the next partition epoch, because brokers skip a
+ * record whose partition epoch has not increased. It runs one rate-limited event at a time (hazards.md#metadata-overload). Calls that
+ * arrive in the meantime share the next event, so that thousands of partitions that stop together do not each wait for a commit.
+ * Thread-safe.
  */
 final class EnsureEpochOp {
     private static final Set<Phase> ACCEPTED = EnumSet.of(Phase.PREPARING, Phase.MIRRORING, Phase.STOPPING);
@@ -54,7 +54,7 @@ final class EnsureEpochOp {
         long offset = -1;
         for (EpochCalls.Call call : waiting.add(request)) {
             synchronized (oneAtATime) {
-                // Another thread may have done it with its own.
+                // Another thread may have written this call together with its own.
                 while (!call.isDone()) {
                     write(waiting.next());
                 }
@@ -81,11 +81,11 @@ final class EnsureEpochOp {
             BridgeException refusal = Failures.toRefusal("EnsureEpoch", e);
             calls.forEach(call -> call.refuse(refusal));
         }
-        // Not what was requested: most of what is requested again is done already.
+        // Counts the written records, not the requested ones, because most retried requests are already done.
         pacer.reserve(written.get(), System.nanoTime());
     }
 
-    /** Returns the records of a call; none if it is refused, which concerns no other. */
+    /** Returns the records of a call, or none if it is rejected, which does not affect the other calls. */
     private List<ApiMessageAndVersion> decide(
             QuorumController controller, MetadataVersion version, EpochCalls.Call call) {
         try {

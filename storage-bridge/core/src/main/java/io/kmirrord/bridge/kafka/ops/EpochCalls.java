@@ -40,7 +40,7 @@ final class EpochCalls {
             return minEpochs;
         }
 
-        /** The first refusal counts: that of the call itself comes before that of the event. */
+        /** The first rejection wins, so the call's own takes precedence over the event's. */
         void refuse(BridgeException problem) {
             if (refusal == null) {
                 refusal = problem;
@@ -57,7 +57,7 @@ final class EpochCalls {
             return done;
         }
 
-        /** Returns the offset at which the outcome is in force, or throws why there is none. */
+        /** Returns the offset at which the outcome is in force, or throws the call's rejection. */
         long offset() throws BridgeException {
             if (refusal != null) {
                 throw refusal;
@@ -66,7 +66,7 @@ final class EpochCalls {
         }
     }
 
-    /** Adds a request, in as many calls as it needs events. */
+    /** Adds a request, split into one call for each event that it needs. */
     synchronized List<Call> add(Request.EnsureEpoch request) {
         List<Call> calls = new ArrayList<>();
         for (Map.Entry<Integer, Integer> entry : new TreeMap<>(request.minEpochs()).entrySet()) {

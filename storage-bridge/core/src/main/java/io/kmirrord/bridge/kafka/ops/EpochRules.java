@@ -12,7 +12,7 @@ final class EpochRules {
     private EpochRules() {}
 
     /**
-     * Checks a raise from the present epoch.
+     * Checks an increase from the current epoch.
      *
      * @throws BridgeException {@link ErrorCode#INVALID_REQUEST} naming the value and the limit
      */
@@ -28,7 +28,7 @@ final class EpochRules {
         }
     }
 
-    /** Checks a value by itself. */
+    /** Checks that a value is a valid leader epoch, regardless of the current one. */
     static void checkValue(int epoch) throws BridgeException {
         if (epoch < 0 || epoch > MAX_EPOCH) {
             throw new BridgeException(

@@ -6,9 +6,7 @@ import io.kmirrord.bridge.wire.Response.EpochEntry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Questions to the epoch cache of a log, given as its entries in rising order of epoch and start offset. Pure.
- */
+/** Queries on the leader epoch cache of a log, given as its entries in ascending order of epoch and start offset. Pure. */
 final class Epochs {
     private Epochs() {}
 
@@ -17,7 +15,7 @@ final class Epochs {
         return entries.isEmpty() ? -1 : entries.get(entries.size() - 1).epoch();
     }
 
-    /** Returns the largest epoch not above the one asked, and its end offset; (-1, -1) if there is none. */
+    /** Returns the largest epoch not above the requested one, and its end offset; (-1, -1) if there is none. */
     static Response.EpochEnd end(List<EpochEntry> entries, int epoch, long logEndOffset) {
         Response.EpochEnd end = new Response.EpochEnd(-1, -1);
         for (int i = 0; i < entries.size() && entries.get(i).epoch() <= epoch; i++) {
@@ -29,7 +27,7 @@ final class Epochs {
         return end;
     }
 
-    /** Returns the highest epoch of what lies at or above an offset, -1 if nothing does. */
+    /** Returns the highest epoch of the records at or above an offset, or -1 if there are none. */
     static int highestFrom(List<EpochEntry> entries, long offset, long logEndOffset) {
         if (offset >= logEndOffset) {
             return -1;
@@ -43,7 +41,7 @@ final class Epochs {
         return highest;
     }
 
-    /** Returns true if a cut at the offset leaves no entry (hazards.md#cut-without-an-epoch). */
+    /** Returns true if a truncation to the offset leaves no entry (hazards.md#cut-without-an-epoch). */
     static boolean emptiedBy(List<EpochEntry> entries, long offset) {
         return entries.isEmpty() || entries.get(0).startOffset() >= offset;
     }

@@ -22,7 +22,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Turns whatever the broker throws into a refusal; what nobody foresaw goes to the broker's log. Stateless. */
+/** Converts any exception from the broker into a rejection, and writes unexpected ones to the broker's log. Stateless. */
 final class Failures {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge");
 

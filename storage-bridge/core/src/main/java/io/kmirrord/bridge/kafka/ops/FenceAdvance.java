@@ -12,12 +12,12 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The fence that ADVANCE_FENCE leads to. Pure. */
+/** Computes the fence that results from ADVANCE_FENCE. Pure. */
 final class FenceAdvance {
     private FenceAdvance() {}
 
     /**
-     * Returns the present fence with the partitions of a request at least in its phase.
+     * Returns the current fence, with the request's partitions advanced to at least the requested phase.
      *
      * @param present null if the topic has none
      * @param partitions number of partitions of the topic

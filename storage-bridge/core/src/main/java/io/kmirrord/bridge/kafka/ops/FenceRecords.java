@@ -20,7 +20,7 @@ final class FenceRecords {
     /** The only one that ConfigRecord has, up to metadata version 4.4. */
     private static final short RECORD_VERSION = 0;
 
-    /** Values above 32,767 characters are refused by Kafka's own API. */
+    /** Kafka's own API rejects values above 32,767 characters. */
     private static final int MAX_TEXT = 30_000;
 
     private FenceRecords() {}
@@ -61,7 +61,7 @@ final class FenceRecords {
         return members.config(controller, RESOURCE, key);
     }
 
-    /** Returns what sets a key of that resource, or removes it (null). */
+    /** Returns the record that sets a key of that resource, or removes it if the value is null. */
     static ApiMessageAndVersion config(String key, @Nullable String value) {
         ConfigRecord record = new ConfigRecord()
                 .setResourceType(RESOURCE.type().id())
@@ -71,7 +71,7 @@ final class FenceRecords {
         return new ApiMessageAndVersion(record, RECORD_VERSION);
     }
 
-    /** Refuses where a broker has the id under which fences are kept: it would take them for its configuration. */
+    /** Rejects the request if a broker has the id under which fences are stored, because it would read them as its own configuration. */
     static void checkResourceIsFree(ControllerMembers members, QuorumController controller) throws BridgeException {
         if (members.brokerRegistrations(controller).containsKey(Integer.MAX_VALUE)) {
             throw new BridgeException(

@@ -8,8 +8,8 @@ import io.kmirrord.bridge.wire.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Allowed changes of a fence (hazards.md#state-topic-rollback): the record is the authority against a lost or
- * rolled-back state topic, so it only ever moves forwards. Pure.
+ * The allowed changes of a fence (hazards.md#state-topic-rollback). The fence is authoritative if the state topic is lost or rolled back,
+ * so it only moves forwards. Pure.
  */
 final class FenceRules {
     private FenceRules() {}
@@ -46,7 +46,7 @@ final class FenceRules {
     }
 
     /**
-     * A new life begins before its cut, so that markers of clients' open transactions still land
+     * A new generation starts before its truncation, so that the markers of clients' open transactions are still appended
      * (hazards.md#markers-at-a-fence).
      */
     private static void checkNewGeneration(@Nullable Fence present, Fence next, int partitions) throws BridgeException {
@@ -87,8 +87,8 @@ final class FenceRules {
     }
 
     /**
-     * Checks what the caller of MOVE_FENCE believes: an outdated count would take partitions that it never heard of along
-     * into a phase that nobody requested.
+     * Checks the partition count that the caller of MOVE_FENCE expects. With an outdated count, partitions unknown to the caller would move
+     * to a phase that was not requested for them.
      */
     static void checkCount(String topic, int present, int believed) throws BridgeException {
         if (present != believed) {
@@ -100,7 +100,7 @@ final class FenceRules {
         }
     }
 
-    /** Checks that a stop epoch that is set now begins a block above everything seen (hazards.md#epoch-blocks). */
+    /** Checks that a new stop epoch starts a block above all leader epochs seen so far (hazards.md#epoch-blocks). */
     static void checkStopEpoch(Fence next, int highestLeaderEpoch) throws BridgeException {
         if (next.stopEpoch() <= highestLeaderEpoch) {
             throw new BridgeException(

@@ -21,7 +21,7 @@ import org.apache.kafka.controller.QuorumController;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.jspecify.annotations.Nullable;
 
-/** PUT_HOLD, at the active controller. Thread-safe. */
+/** Serves PUT_HOLD on the active controller. Thread-safe. */
 final class HoldRecords {
     /** With {@link Hold#MAX_TOPICS} records, this stays below the metadata log's batch limit of 8 MiB. */
     private static final int MAX_TEXT = 500;

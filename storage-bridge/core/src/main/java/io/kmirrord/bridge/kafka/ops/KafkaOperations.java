@@ -22,7 +22,7 @@ import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.TopicImage;
 import org.jspecify.annotations.Nullable;
 
-/** All operations but HELLO, on a broker or controller whose members were all found. Thread-safe. */
+/** All operations except HELLO, on a broker or controller on which all required members were found. Thread-safe. */
 public final class KafkaOperations implements BridgeOperations {
     private final BrokerNode node;
     private final OperationSettings settings;
@@ -38,7 +38,7 @@ public final class KafkaOperations implements BridgeOperations {
         Response handle(R request) throws BridgeException;
     }
 
-    /** Makes the operations of a node; it need not be built yet. */
+    /** Creates the operations of a node, which need not be fully constructed yet. */
     public KafkaOperations(BrokerNode node, OperationSettings settings) {
         this.node = node;
         this.settings = settings;
@@ -59,7 +59,7 @@ public final class KafkaOperations implements BridgeOperations {
         });
     }
 
-    /** Looks members of the broker up with the first request: earlier its classes might not be woven yet. */
+    /** Looks up the broker's members on the first request, because its classes might not be woven before then. */
     private synchronized Map<Class<? extends Request>, Handler<Request>> build() {
         Map<Class<? extends Request>, Handler<Request>> present = handlers;
         if (present != null) {
@@ -184,7 +184,7 @@ public final class KafkaOperations implements BridgeOperations {
         }
     }
 
-    /** Carries a request out on this node, also one for the controller: what the bridges of other nodes ask for. */
+    /** Executes a request on this node, even a controller request. Used for requests from the bridges of other nodes. */
     public Response carryOut(Request request) throws BridgeException {
         try {
             Map<Class<? extends Request>, Handler<Request>> present = handlers;
@@ -196,8 +196,8 @@ public final class KafkaOperations implements BridgeOperations {
             }
             return handler.handle(request);
         } catch (Throwable e) {
-            // Errors too: a class that is missing or a full heap is the caller's to hear of, not the thread's to die
-            // of.
+            // Includes Errors: a missing class or a full heap must be reported to the caller, and must not kill the
+            // thread.
             throw Failures.toRefusal(request, e);
         }
     }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class KnownReplicaRecords {
     private KnownReplicaRecords() {}
 
-    /** Returns what has to be written so that the partitions of a topic are known as they are now assigned. */
+    /** Returns the records that update a topic's known replicas to the current assignment. */
     static List<ApiMessageAndVersion> updateAll(ControllerMembers members, QuorumController controller, Uuid topicId) {
         ControllerMembers.TopicState topic = members.topic(controller, topicId);
         List<ApiMessageAndVersion> records = new ArrayList<>();
@@ -37,8 +37,8 @@ final class KnownReplicaRecords {
     }
 
     /**
-     * Adds what has to be written for the partitions of one chunk. A value that cannot be read is not changed: it is
-     * another bridge's, and a missing one only keeps cuts from being made.
+     * Adds the records to write for the partitions of one chunk. A value that cannot be read is left unchanged: another bridge wrote it,
+     * and a missing value only blocks truncations.
      */
     static void update(
             ControllerMembers members, QuorumController controller, Chunk chunk, List<ApiMessageAndVersion> records) {
@@ -107,7 +107,7 @@ final class KnownReplicaRecords {
         }
     }
 
-    /** Returns what goes with a topic that is being created: all its replicas are trusted. */
+    /** Returns the records to write with a new topic, in which all its replicas are trusted. */
     static List<ApiMessageAndVersion> created(Uuid topicId, List<PartitionRecord> partitions) {
         Map<Chunk, SortedMap<Integer, KnownReplicas>> chunks =
                 new TreeMap<>(java.util.Comparator.comparingInt(Chunk::number));

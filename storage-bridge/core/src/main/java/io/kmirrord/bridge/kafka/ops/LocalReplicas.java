@@ -14,12 +14,12 @@ import org.apache.kafka.metadata.PartitionRegistration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicas that metadata assigns to one node, and how one image differs from the one before. Topics that did not
- * change are the same object in both, so the cost is that of the topics that changed. Confined to one thread.
+ * The replicas that metadata assigns to one node, and how one image differs from the previous one. Topics that did not change are the same
+ * object in both, so the cost is that of the topics that changed. Confined to one thread.
  */
 final class LocalReplicas {
     private final int nodeId;
-    /** Images are immutable: the same object holds the same. */
+    /** Images are immutable, so the same object has the same content. */
     private @Nullable Object seen;
 
     private final Map<Uuid, TopicImage> topics = new HashMap<>();
@@ -29,7 +29,7 @@ final class LocalReplicas {
         this.nodeId = nodeId;
     }
 
-    /** Changes. */
+    /** The replicas that changed or were removed between two images. */
     record Change(List<LocalReplica> changed, List<TopicIdPartition> removed) {
         boolean isEmpty() {
             return changed.isEmpty() && removed.isEmpty();

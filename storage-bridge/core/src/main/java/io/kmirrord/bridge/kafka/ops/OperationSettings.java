@@ -10,13 +10,13 @@ import java.util.Set;
 /**
  * Settings of the operations. Immutable.
  *
- * @param diskFloorBytes free bytes of a log dir below which APPEND is refused (hazards.md#full-disk); -1 for the larger
- *     of 10 GiB and 5 % of the disk
+ * @param diskFloorBytes free bytes of a log dir below which APPEND is rejected (hazards.md#full-disk); -1 for the larger of 10 GiB and 5 %
+ *     of the disk
  * @param diskFloorPercent the floor as a share of the disk, if that is larger
- * @param metadataRecordsPerSecond pace of ENSURE_EPOCH, so that heartbeats get through (hazards.md#metadata-overload)
- * @param topics that may become mirrors
+ * @param metadataRecordsPerSecond rate limit of ENSURE_EPOCH, so that heartbeats get through (hazards.md#metadata-overload)
+ * @param topics the topics that may be mirrored
  * @param moves the clients that a switchover may move
- * @param cleanupDelay for which the fence of a deleted topic is kept
+ * @param cleanupDelay how long the fence of a deleted topic is kept
  */
 public record OperationSettings(
         long diskFloorBytes,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka.ops;
 
-/** Spreads records over time: says how long to wait so that no more than a rate goes through. Thread-safe. */
+/** A rate limiter for records, which returns how long a caller must wait. Thread-safe. */
 final class Pacer {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
@@ -14,10 +14,10 @@ final class Pacer {
     }
 
     /**
-     * Takes room for records.
+     * Reserves capacity for records.
      *
      * @param nowNanos monotonic time
-     * @return how long the caller waits before it goes on
+     * @return how long the caller must wait before it continues
      */
     synchronized long reserve(int records, long nowNanos) {
         if (!used || freeAtNanos - nowNanos < 0) {

@@ -4,8 +4,8 @@ package io.kmirrord.bridge.kafka.ops;
 import org.jspecify.annotations.Nullable;
 
 /**
- * State of the bridge for a partition that this node leads: the client that may append, the barrier of the last cut, and the restart that
- * the log is empty by. Guarded by its own monitor, which is taken before every lock of the broker and never held while waiting.
+ * The bridge's state for a partition that this node leads: the client that may append, the barrier of the last truncation, and the restart
+ * that emptied the log. Guarded by its own monitor, which is taken before every lock of the broker and never held while waiting.
  */
 final class PartitionSlot {
     /** Compared by identity: a partition that was offline or deleted comes back as another object. */
@@ -18,7 +18,7 @@ final class PartitionSlot {
     private @Nullable Restart restart;
     private LogFlush.@Nullable Flushed flushed;
 
-    /** Opens a leadership: the token of the one before is dead. */
+    /** Registers the token for a leader epoch, and invalidates the previous token. */
     void open(Object of, int epoch, long newToken) {
         partition = of;
         leaderEpoch = epoch;
@@ -26,7 +26,7 @@ final class PartitionSlot {
         epochAboveUploads = -1;
     }
 
-    /** Notes that the token's appends up to an epoch lie above the uploaded offsets. */
+    /** Notes that the token's appends up to an epoch are above the uploaded offsets. */
     void aboveUploads(long shown, int epoch) {
         if (shown == token) {
             epochAboveUploads = epoch;
@@ -37,12 +37,12 @@ final class PartitionSlot {
         return epoch <= epochAboveUploads;
     }
 
-    /** Kills the token. */
+    /** Invalidates the token. */
     void close() {
         token = 0;
     }
 
-    /** Returns true for the token that {@link #open} took, while the leadership lasts. */
+    /** Returns true for the token that {@link #open} registered, while its leader epoch lasts. */
     boolean accepts(Object of, int epoch, long shown) {
         return token != 0 && shown == token && partition == of && leaderEpoch == epoch;
     }
@@ -56,7 +56,7 @@ final class PartitionSlot {
         barrier = pending;
     }
 
-    /** Returns the last restart, null if there was none or something else was cut since. Outlives its barriers. */
+    /** Returns the last restart, or null if there was none or another truncation has happened since. It outlives its barriers. */
     @Nullable
     Restart restart() {
         return restart;
@@ -66,7 +66,7 @@ final class PartitionSlot {
         restart = last;
     }
 
-    /** Returns what a stop has flushed last, so that its steps without a write do not flush again. */
+    /** Returns the log state that a stop last flushed, so that its steps without a write do not flush again. */
     synchronized LogFlush.@Nullable Flushed flushed() {
         return flushed;
     }

@@ -11,16 +11,16 @@ import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
 /**
- * Reads how long the broker took for produce requests of clients, from its own metrics. Count, mean and deviation cover all requests since
- * the start, so that the difference of two readings is exact; percentiles cover a sample of the last minutes. Requests of daemons to
- * their own topics are no client's. The broker has no times of single topics, so these count as if they took as long as the others. Appends
- * of the bridge are no requests. Thread-safe.
+ * Reads the latency of clients' produce requests from the broker's own metrics. Count, mean and deviation cover all requests since startup,
+ * so the difference of two readings is exact; percentiles cover only a sample of the last minutes. Requests of daemons to their own topics
+ * are excluded. The broker has no per-topic latencies, so these requests are assumed to take as long as the others. The bridge's appends
+ * are not produce requests. Thread-safe.
  */
 final class ProduceTimesOp {
     private static final String TIMES = "kafka.network:type=RequestMetrics,name=TotalTimeMs,request=Produce";
     private static final String OF_TOPIC =
             "kafka.server:type=BrokerTopicMetrics,name=TotalProduceRequestsPerSec,topic=";
-    /** By their default names, and the one that the upgrade runbook suggests. */
+    /** Their default names, and the name that the upgrade runbook suggests. */
     private static final List<String> TOPICS_OF_DAEMONS =
             List.of("__mirror_state", "__kmirrord_state", "__mirror_progress");
 
@@ -62,7 +62,7 @@ final class ProduceTimesOp {
         return sum;
     }
 
-    /** Adds up what came since the last reading. A topic's count begins anew when the broker becomes its leader again. */
+    /** Accumulates the requests since the last reading. A topic's count restarts when the broker becomes its leader again. */
     private void take(long requests, double squares, long fromDaemons) {
         long more = requests - all;
         if (more > 0) {

@@ -26,7 +26,7 @@ import scala.Option;
 
 /** Operations that read a local replica, leader or follower: DESCRIBE, END_OFFSET_FOR_EPOCH, READ. Thread-safe. */
 final class ReadOps {
-    /** Bounds what one READ takes of the broker's heap; a single larger batch still comes whole. */
+    /** Bounds the broker heap that one READ uses; a single larger batch is still returned whole. */
     static final int MAX_READ_BYTES = 8 << 20;
 
     private final BrokerNode node;
@@ -40,7 +40,7 @@ final class ReadOps {
     }
 
     Response.Description describe(List<TopicIdPartition> named, boolean light) throws BridgeException {
-        // First the offset, then what is in force at it: what is described later can only be newer.
+        // Read the offset first, so that the state that is described afterwards is at least as new.
         long viewOffset = node.fences().viewOffset();
         List<Response.PartitionDescription> partitions = new ArrayList<>();
         if (!named.isEmpty() && node.replicaManagerOrNull() != null) {
@@ -57,7 +57,7 @@ final class ReadOps {
         return new Response.Description(viewOffset, fences(named), partitions);
     }
 
-    /** Those of the topics that are named, or else all: there may be thousands, and most questions are about one partition. */
+    /** Returns the fences of the named topics, or all if none is named. There may be thousands, and most requests are for one partition. */
     private Map<UUID, Fence> fences(List<TopicIdPartition> named) {
         if (named.isEmpty()) {
             return node.fences().fences();
@@ -84,7 +84,7 @@ final class ReadOps {
         }
     }
 
-    /** Returns null while the broker is still making the log: one such partition must not hide the others. */
+    /** Returns null while the broker is still creating the log, because one such partition must not hide the others. */
     private Response.@Nullable PartitionDescription describe(
             TopicIdPartition id, Replica replica, Map<String, Map<TopicPartition, Long>> byLogDir, boolean light)
             throws BridgeException {

@@ -61,7 +61,7 @@ final class Replica {
         return partition.topicPartition();
     }
 
-    /** Returns the log; the caller holds one of the partition's locks where it must not be swapped. */
+    /** Returns the log; the caller holds one of the partition's locks if the log must not be swapped. */
     UnifiedLog log() {
         return partition.localLogOrException();
     }
@@ -83,11 +83,11 @@ final class Replica {
     }
 
     /**
-     * Raises the high watermark of a leader as far as the replicas allow; the caller holds one of the partition's
-     * locks. Kafka waits up to replica.lag.time.max.ms for a replica that left the in-sync ones, and then checks again
-     * only when something is appended or a follower fetches something new: in a mirror whose source is gone, never.
+     * Raises the high watermark of a leader as far as the replicas allow; the caller holds one of the partition's locks. Kafka waits up to
+     * replica.lag.time.max.ms for a replica that left the ISR, and then checks again only on an append or when a follower fetches new data.
+     * In a mirror whose source is unreachable, that never happens.
      *
-     * @return true if it was raised: delayed requests are to be completed then, with no lock held
+     * @return true if it was raised, in which case the caller must complete delayed requests with no lock held
      */
     boolean maybeIncrementHighWatermark(UnifiedLog log) {
         return BrokerMembers.maybeIncrementHighWatermark(partition, log, System.currentTimeMillis());
@@ -125,17 +125,17 @@ final class Replica {
         TopicRules.checkPhase(fence(), ref, name().topic(), id.partition(), accepted);
     }
 
-    /** Checks that records of the topic may be written and removed here. A stop does without: it must always work. */
+    /** Checks that records of the topic may be written and removed on this node. A stop skips this check, because it must always work. */
     void checkAllowed() throws BridgeException {
         allowed.check(name().topic());
     }
 
-    /** Checks that the partition belongs to a mirror, whichever, that has not ended. */
+    /** Checks that the partition belongs to any mirror that has not ended. */
     void checkMirrored() throws BridgeException {
         TopicRules.checkMirrored(fence(), name().topic(), id.partition());
     }
 
-    /** Returns whether a mirror has or may get the topic: nobody needs to know of the others. */
+    /** Returns whether the topic is or may be mirrored. Other topics are not disclosed. */
     boolean mayBeDescribed() {
         return fence() != null || allowed.allows(name().topic());
     }
@@ -167,7 +167,7 @@ final class Replica {
         return assigned;
     }
 
-    /** Returns the replicas with valid logs by this node's metadata, null if it has no record of them. */
+    /** Returns the replicas with valid logs according to this node's metadata, null if it has no record of them. */
     @Nullable
     KnownReplicas known() {
         return node.fences().replicas(TopicRules.uuid(id.topicId()), id.partition());
@@ -190,7 +190,7 @@ final class Replica {
                 .toList();
     }
 
-    /** Returns the highest epoch that a barrier not yet passed speaks of, -1 without one. As {@link #lagging}. */
+    /** Returns the highest truncated epoch of a pending barrier, or -1 if there is none. Needs the same locks as {@link #lagging}. */
     int pendingHighestEpochCut() {
         lagging();
         CutBarrier pending = slot.barrier();

@@ -32,10 +32,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * On the active controller, records which replicas of mirrored topics joined, came in sync and left
- * (hazards.md#returning-replica). The thread that publishes metadata only compares; a thread of the bridge asks the
- * controller to write, which decides anew from what it has then. What fails is tried again with the next image, which
- * comes twice a second at least. Thread-safe.
+ * On the active controller, records which replicas of mirror topics were added, joined the ISR or were removed
+ * (hazards.md#returning-replica). The thread that publishes metadata only compares images. A thread of the bridge submits the write to the
+ * controller, which decides again based on its current state. A failed write is retried with the next image, which arrives at least twice a
+ * second. Thread-safe.
  */
 final class ReplicaKeeper implements ImageListener {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.replicas");
@@ -48,10 +48,10 @@ final class ReplicaKeeper implements ImageListener {
     private final Set<Chunk> waiting = new LinkedHashSet<>();
     private boolean working;
     private @Nullable String lastFailure;
-    /** Claim under which everything was checked; of the thread that publishes metadata. */
+    /** The claim epoch under which all topics were checked; confined to the thread that publishes metadata. */
     private int scannedClaim = -1;
 
-    /** Looked up with the first use: earlier the classes might not be woven yet. */
+    /** Looked up on first use, because the classes might not be woven before then. */
     private static final class Members {
         static final ControllerMembers INSTANCE = new ControllerMembers();
     }

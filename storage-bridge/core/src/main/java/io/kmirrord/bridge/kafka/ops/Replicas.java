@@ -70,7 +70,7 @@ final class Replicas {
                         + "; refresh the metadata");
     }
 
-    /** Raises the high watermarks of all partitions that were mirrored into: what was copied last is read without a stop. */
+    /** Raises the high watermarks of all mirror partitions, so that the last replicated records can be read without a stop. */
     void raiseHighWatermarks() {
         for (TopicIdPartition id : slots.keySet()) {
             try {
@@ -84,7 +84,7 @@ final class Replicas {
         }
     }
 
-    /** Forgets what is remembered of a replica that went away. */
+    /** Drops the state of a replica that was removed. */
     void forget(TopicIdPartition id) {
         slots.remove(id);
     }

@@ -4,14 +4,14 @@ package io.kmirrord.bridge.kafka.ops;
 import io.kmirrord.bridge.wire.Request;
 
 /**
- * Progress of a RESTART_AT: its first half is done at least. Immutable.
+ * The progress of a RESTART_AT whose first half, at least, is done. Immutable.
  *
  * @param highestEpochCut highest epoch that the first half removed, -1 if the log was empty
- * @param started true once the second half is done as well, barriers apart
+ * @param started true once the second half is done as well, apart from the barriers
  */
 record Restart(Request.RestartAt request, int highestEpochCut, boolean started) {
 
-    /** Returns true for this request again: the same but for its timeout. */
+    /** Returns true for a retry of this request, which may differ only in its timeout. */
     boolean isOf(Request.RestartAt other) {
         return request.ref().equals(other.ref())
                 && request.partition().equals(other.partition())
@@ -20,7 +20,7 @@ record Restart(Request.RestartAt request, int highestEpochCut, boolean started) 
                 && request.expectedEndOffset() == other.expectedEndOffset();
     }
 
-    /** Returns true if the log holds nothing, and ends where this restart left it. */
+    /** Returns true if the log is empty, and ends where this restart left it. */
     boolean left(long logStart, long logEnd) {
         return logStart == logEnd && logEnd == (started ? request.offset() : 0);
     }

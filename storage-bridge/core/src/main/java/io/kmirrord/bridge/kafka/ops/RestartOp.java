@@ -12,9 +12,9 @@ import java.util.concurrent.locks.Lock;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /**
- * Serves RESTART_AT: empties a log and starts it at a given offset. Followers above the new start would ask in vain for
- * ever while the leader is empty: through 0, in two halves. Each half is one section under the partition's write lock
- * (hazards.md#proof-of-a-cut) and removes only what the caller knew of: no lock is held while a barrier is awaited.
+ * Serves RESTART_AT: empties a log and starts it at a given offset. Followers above the new start offset would retry indefinitely while the
+ * leader is empty, so the log goes through offset 0, in two halves. Each half is one critical section under the partition's write lock
+ * (hazards.md#proof-of-a-cut), and removes only records that the caller knew about, because no lock is held while a barrier is awaited.
  * Thread-safe.
  */
 final class RestartOp {
@@ -30,7 +30,7 @@ final class RestartOp {
         this.tiers = tiers;
     }
 
-    /** A half, done under the locks. */
+    /** One half of the restart, which runs under the locks. */
     private interface Half {
         Restart run(UnifiedLog log) throws BridgeException;
     }
@@ -75,7 +75,7 @@ final class RestartOp {
         return done;
     }
 
-    /** The first half; where an earlier call of this request got further, what that one did. */
+    /** Runs the first half. If an earlier call of this request has already done it, returns that call's progress. */
     private static Restart empty(Replica replica, Request.RestartAt request, UnifiedLog log) throws BridgeException {
         Restart before = replica.slot().restart();
         if (before != null && before.isOf(request) && before.left(log.logStartOffset(), log.logEndOffset())) {
@@ -86,7 +86,7 @@ final class RestartOp {
         return cut(replica, 0, CutBarrier.Kind.EMPTIED, new Restart(request, highest, false));
     }
 
-    /** The second half. The log must be as the first left it, whoever may run beside this: it is checked again. */
+    /** Runs the second half. It checks again that the log is as the first half left it, because other requests may run concurrently. */
     private static Restart start(Replica replica, Request.RestartAt request, UnifiedLog log) throws BridgeException {
         Restart before = replica.slot().restart();
         if (before == null || !before.isOf(request) || !before.left(log.logStartOffset(), log.logEndOffset())) {
@@ -118,9 +118,9 @@ final class RestartOp {
     }
 
     /**
-     * Leaves a log without records, that starts and ends at an offset. Kafka writes the checkpoints of the whole log dir when it removes
-     * records. Without that a start of many new topics does not take time by the square of their partitions; and it is not needed where
-     * the log is empty at 0 and no checkpoint of it can be too high.
+     * Empties a log, so that it starts and ends at an offset. Kafka writes the checkpoints of the whole log directory when it removes
+     * records, which would make the start of many new topics quadratic in their partition count. That write is skipped if the log is empty
+     * at offset 0, because none of its checkpoints can then be too high.
      */
     private static void emptyLog(Replica replica, long offset) {
         UnifiedLog log = replica.log();

@@ -23,7 +23,7 @@ import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.jspecify.annotations.Nullable;
 
-/** PUT_RPO_LIMIT and PUT_RPO_TIMES, at the active controller. Thread-safe. */
+/** Serves PUT_RPO_LIMIT and PUT_RPO_TIMES on the active controller. Thread-safe. */
 record RpoRecords(ControllerEvents events, AllowedTopics allowed) {
     Response.Written put(Request.PutRpoLimit request) throws BridgeException {
         Limit limit = parse(request);

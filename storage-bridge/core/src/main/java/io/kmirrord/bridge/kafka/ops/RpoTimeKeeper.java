@@ -27,7 +27,7 @@ final class RpoTimeKeeper implements ImageListener {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.gate");
     private static final long EVERY_MS = 1_000;
 
-    /** After a rejection, as by a controller of an earlier release. */
+    /** The backoff after a rejection, for example by a controller of an earlier release. */
     private static final long RETRY_MS = 10_000;
 
     private final BrokerNode node;
@@ -36,7 +36,7 @@ final class RpoTimeKeeper implements ImageListener {
     private final ExecutorService executor = ControllerThreads.pool("rpo", 1);
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
-    /** Of the last request; confined to the executor. */
+    /** The error of the last request; confined to the executor. */
     private @Nullable ErrorCode failure;
 
     RpoTimeKeeper(BrokerNode node, ControllerLinks controllers) {

@@ -20,7 +20,7 @@ import java.util.concurrent.locks.Lock;
 import org.apache.kafka.storage.internals.log.LogStartOffsetIncrementReason;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
-/** The writes of a stop: ABORT_OPEN, END_OPEN, RESET_MARK, MARK_GAP; and SET_LOG_START. Thread-safe. */
+/** Serves the writes of a stop (ABORT_OPEN, END_OPEN, RESET_MARK and MARK_GAP), and SET_LOG_START. Thread-safe. */
 final class StopOps {
     private static final Set<Phase> STOPPING = EnumSet.of(Phase.STOPPING);
     private static final Set<Phase> NOT_OPEN = EnumSet.of(Phase.PREPARING, Phase.MIRRORING, Phase.STOPPING);
@@ -71,7 +71,8 @@ final class StopOps {
     }
 
     private static ByteBuffer mark(UnifiedLog log) {
-        // Not before any mirrored marker, whatever the clock of the source: by it a reset tells entries apart.
+        // Not earlier than any mirrored marker, regardless of the source's clock, because a producer reset classifies
+        // entries by this timestamp.
         return ControlBatch.mark(Math.max(System.currentTimeMillis(), ProducerReset.newestMarkerTimestamp(log)));
     }
 
@@ -124,7 +125,7 @@ final class StopOps {
             throws BridgeException {
         T result;
         synchronized (replica.slot()) {
-            synchronized (replica.futureLogLock()) { // the order of the locks is that of AppendOps
+            synchronized (replica.futureLogLock()) { // same lock order as in AppendOps
                 Lock lock = replica.readLock();
                 lock.lock();
                 try {
@@ -145,7 +146,8 @@ final class StopOps {
     private static void checkNoBarrier(Replica replica) throws BridgeException {
         CutBarrier.Lagging lagging = replica.lagging();
         CutBarrier barrier = replica.slot().barrier();
-        // The epoch of a stop is above all that was removed: Kafka itself cuts a replica that comes back with that.
+        // The stop epoch is above all removed epochs, so Kafka itself truncates a replica that returns with the removed
+        // records.
         if (barrier != null && replica.partition().getLeaderEpoch() <= barrier.highestEpochCut()) {
             throw new BridgeException(
                     ErrorCode.BARRIER_PENDING,
@@ -155,8 +157,8 @@ final class StopOps {
     }
 
     /**
-     * Appends as mirrored batches are appended. The append of a leader validates what no mirrored record had to pass: time
-     * stamps, max.message.bytes. A stop must not fail by the data or the settings of a topic.
+     * Appends in the same way as mirrored batches. A leader append would apply checks that no mirrored record had to pass, such as
+     * timestamps and max.message.bytes. A stop must not fail because of a topic's data or configs.
      */
     private static long append(Replica replica, UnifiedLog log, ByteBuffer batch) throws BridgeException {
         if (replica.partition().isUnderMinIsr()) {

@@ -140,12 +140,12 @@ final class TierGuard {
         return end;
     }
 
-    /** Lets no upload start until closed. Also for a log without tiered storage, which can be enabled at any time. */
+    /** Blocks new uploads until the result is closed. Also for a log without tiered storage, which can be enabled at any time. */
     Pause pause(Replica replica) {
         return new Pause(replica);
     }
 
-    /** The time in which no upload starts. */
+    /** The period during which no upload starts. */
     final class Pause implements AutoCloseable {
         private final Replica replica;
         private final UnifiedLog log;

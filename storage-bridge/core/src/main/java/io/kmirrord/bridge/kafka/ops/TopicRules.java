@@ -26,12 +26,12 @@ final class TopicRules {
         return new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits());
     }
 
-    /** Returns whether Kafka or its tools keep a topic for themselves. */
+    /** Returns whether a topic is internal to Kafka or its tools. */
     static boolean isInternal(String topic) {
         return topic.startsWith(INTERNAL_PREFIX);
     }
 
-    /** Refuses the topics that Kafka and its tools keep for themselves. */
+    /** Rejects the internal topics of Kafka and its tools. */
     static void checkOrdinary(String topic) throws BridgeException {
         if (isInternal(topic)) {
             throw new BridgeException(
@@ -61,7 +61,7 @@ final class TopicRules {
         return fence;
     }
 
-    /** Checks the phase of a partition besides. */
+    /** Checks the fence, and also the phase of a partition. */
     static void checkPhase(@Nullable Fence fence, MirrorRef ref, String topic, int partition, Set<Phase> accepted)
             throws BridgeException {
         Phase phase = checkFence(fence, ref, topic).phaseOf(partition);
@@ -73,7 +73,7 @@ final class TopicRules {
         }
     }
 
-    /** Checks that a partition belongs to a mirror, whichever, that has not ended. */
+    /** Checks that a partition belongs to any mirror that has not ended. */
     static void checkMirrored(@Nullable Fence fence, String topic, int partition) throws BridgeException {
         checkOrdinary(topic);
         if (fence == null || fence.phaseOf(partition) == Phase.STOPPED) {

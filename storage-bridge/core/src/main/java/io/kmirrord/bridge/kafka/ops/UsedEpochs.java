@@ -13,11 +13,10 @@ import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The highest leader epoch that the bridge gave, or found, for a topic id: dynamic config
- * {@code kmirrord.epochs.<topicId>} beside the fence, value {@code v1;<epoch>}. It outlives the topic. Elections add to
- * it unseen, one at a time; a topic that is created again with the id begins a block of epochs
- * (hazards.md#epoch-blocks) above it, which no number of elections fills. A bridge that does not know the key ignores
- * it. Used on the event thread of the controller only. Stateless.
+ * The highest leader epoch that the bridge assigned or found for a topic id. It is stored beside the fence as the dynamic config
+ * {@code kmirrord.epochs.<topicId>}, with the value {@code v1;<epoch>}, and outlives the topic. Elections raise the actual epoch by one
+ * without updating this value. A topic that is recreated with the id therefore starts a new block of epochs (hazards.md#epoch-blocks) above
+ * it, which elections never reach. A bridge that does not know the key ignores it. Used only on the controller's event thread. Stateless.
  */
 final class UsedEpochs {
     static final String CONFIG_PREFIX = "kmirrord.epochs.";
@@ -44,7 +43,7 @@ final class UsedEpochs {
         }
     }
 
-    /** Adds what has to be written if an epoch is above the recorded one. */
+    /** Adds the record to write if an epoch is above the recorded one. */
     static void record(
             ControllerMembers members,
             QuorumController controller,
@@ -67,10 +66,10 @@ final class UsedEpochs {
     }
 
     /**
-     * Returns the lowest leader epoch that a topic may begin with whose id was used before: the start of a block.
+     * Returns the lowest initial leader epoch for a topic whose id was used before, which is the start of a block.
      *
      * @param leftOver the fence of the earlier topic
-     * @param recorded what {@link #read} returns
+     * @param recorded the result of {@link #read}
      */
     static int lowestAgain(Fence leftOver, int recorded) {
         return blockAbove(Math.max(leftOver.stopEpoch(), recorded));

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Streams what this node leads and follows. The thread that publishes metadata only leaves the newest image here; a
- * thread of the bridge compares and calls the sinks. Images that come faster than it works are skipped. The same thread
- * raises high watermarks that nothing else would. Thread-safe.
+ * Streams the partitions that this node leads and follows. The thread that publishes metadata only stores the newest image; a thread of the
+ * bridge compares images and calls the sinks. Images that arrive faster than that thread can process them are skipped. The same thread
+ * raises high watermarks that would otherwise stay stuck. Thread-safe.
  */
 final class WatchHub {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge");
@@ -33,7 +33,7 @@ final class WatchHub {
     private @Nullable MetadataImage newest;
     private @Nullable Thread thread;
 
-    /** Known by identity: two streams may share a sink. */
+    /** Compared by identity, because two streams may share a sink. */
     private static final class Stream {
         private final Consumer<Response.WatchUpdate> sink;
 

@@ -38,7 +38,7 @@ final class ConfirmedOffset {
         });
     }
 
-    /** Fails the present waits, which saves their producers the timeout. */
+    /** Fails the pending waits, which saves their producers the timeout. */
     void abandon() {
         waiting.forEach(wait -> wait.result().complete(false));
     }

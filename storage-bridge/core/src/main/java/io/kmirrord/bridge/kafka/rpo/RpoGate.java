@@ -70,7 +70,7 @@ public final class RpoGate {
      * Applies the stored limits, and returns the topics whose limit is new or different.
      *
      * @param topicOfKey returns null for a config key that names no existing topic
-     * @param problems takes one line per value that cannot be read
+     * @param problems receives one line per value that cannot be read
      */
     public Set<Uuid> load(
             Map<String, String> configs, Function<String, @Nullable Uuid> topicOfKey, List<String> problems) {
@@ -225,7 +225,7 @@ public final class RpoGate {
         } else if (!admission.isReleased()
                 && !admission.admits(nowMs(), windowMs)
                 && (admission.hasBase() || times.has(topicId, partition))) {
-            // Not a partition that was never confirmed: a failover cannot ask about one that the destination lacks.
+            // Not a partition that was never confirmed: a failover cannot query one that the destination lacks.
             admission.releaseIfDue(nowMs(), windowMs, limit.terms().releaseAfterMs());
         }
         return admission;

@@ -89,7 +89,7 @@ public record RpoLeaders(RpoGate gate, TopicsImage topics, ReplicaManager replic
         return standing;
     }
 
-    /** Takes no lock of the partition: an unchanged leader epoch shows that all values belong to one leadership. */
+    /** Takes no lock of the partition: an unchanged leader epoch shows that all values belong to the same leader. */
     private RpoGate.@Nullable LeaderLog read(
             Partition partition, int lastEpoch, Predicate<UnifiedLog> hadTransactions) {
         int leaderEpoch = partition.getLeaderEpoch();

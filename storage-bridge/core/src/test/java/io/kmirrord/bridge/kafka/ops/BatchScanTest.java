@@ -60,7 +60,7 @@ final class BatchScanTest {
     }
 
     @Test
-    void sumsUpHeadersAndLeavesTheBufferAlone() throws BridgeException {
+    void summarizesHeadersWithoutChangingTheBuffer() throws BridgeException {
         ByteBuffer first = batch(10, 3, 4, (byte) 2);
         ByteBuffer second = batch(20, 5, 6, (byte) 2);
         ByteBuffer chunk = join(first, second);
@@ -77,7 +77,7 @@ final class BatchScanTest {
     }
 
     @Test
-    void aCutOffLastBatchIsLeftOutWhenReadAndRefusedWhenAppended() {
+    void aPartialLastBatchIsOmittedOnReadAndRejectedOnAppend() {
         ByteBuffer first = batch(10, 3, 4, (byte) 2);
         ByteBuffer chunk = join(first, batch(20, 5, 6, (byte) 2));
         for (int cut = 1; cut < chunk.capacity() - first.remaining(); cut++) {
@@ -89,20 +89,20 @@ final class BatchScanTest {
     }
 
     @Test
-    void oldMessageFormatsAreNamed() {
+    void oldMessageFormatsAreReported() {
         assertThat(refusal(batch(0, 1, -1, (byte) 1)).code()).isEqualTo(ErrorCode.OLD_MESSAGE_FORMAT);
         assertThat(refusal(batch(0, 1, -1, (byte) 0)).code()).isEqualTo(ErrorCode.OLD_MESSAGE_FORMAT);
     }
 
     @Test
-    void epochsMustNotFallWithinAChunk() {
+    void epochsMustNotDecreaseWithinAChunk() {
         BridgeException refusal = refusal(join(batch(0, 1, 7, (byte) 2), batch(1, 1, 6, (byte) 2)));
         assertThat(refusal.code()).isEqualTo(ErrorCode.EPOCH_FALLING);
         assertThat(refusal.value()).isEqualTo(7);
     }
 
     @Test
-    void offsetsMustRiseAndHeadersMustMakeSense() {
+    void offsetsMustIncreaseAndHeadersMustBeValid() {
         assertThat(refusal(join(batch(5, 2, 1, (byte) 2), batch(6, 1, 1, (byte) 2)))
                         .code())
                 .isEqualTo(ErrorCode.CORRUPT);
@@ -122,7 +122,7 @@ final class BatchScanTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aPieceEndsFewTransactions(boolean commit) throws BridgeException {
+    void aChunkHasALimitedNumberOfTransactionMarkers(boolean commit) throws BridgeException {
         ByteBuffer marker = commit ? ControlBatch.commit(1, 7, (short) 0, 0) : ControlBatch.abort(1, 7, (short) 0, 0);
         ByteBuffer chunk = ByteBuffer.allocate(10_000 * marker.remaining());
         while (chunk.hasRemaining()) {

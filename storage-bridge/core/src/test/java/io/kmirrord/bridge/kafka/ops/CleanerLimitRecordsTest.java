@@ -38,7 +38,7 @@ final class CleanerLimitRecordsTest {
     }
 
     @Test
-    void aCompactionHoldIsNeitherPlacedLateNorRevived() {
+    void aCompactionHoldIsNeitherPlacedLateNorRenewedAfterExpiry() {
         assertThat(held(Phase.STOPPING, 1, true, null)).isEqualTo("v1;1048576;61000");
         assertThat(held(Phase.STOPPED, 1, true, null)).isNull();
         assertThat(held(Phase.STOPPED, 1, false, "v1;1048576;2000")).isEqualTo("v1;1048576;61000");

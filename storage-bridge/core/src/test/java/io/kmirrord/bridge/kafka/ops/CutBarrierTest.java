@@ -26,7 +26,7 @@ final class CutBarrierTest {
     }
 
     @Test
-    void aFollowerFromAbovePassesWithItsFirstFetchAtTheCut() {
+    void aFollowerThatWasAheadPassesWithItsFirstFetchAtTheTruncationOffset() {
         Object before = new Object();
         CutBarrier barrier = cut(at(before, 150));
         assertThat(awaited(barrier, List.of(at(before, 150)))).containsExactly(FOLLOWER);
@@ -37,7 +37,7 @@ final class CutBarrierTest {
     }
 
     @Test
-    void aFetchReadBeforeAndRecordedAfterTheCutDoesNotCount() {
+    void aFetchReadBeforeAndRecordedAfterTheTruncationDoesNotCount() {
         Object before = new Object();
         CutBarrier barrier = cut(at(before, 100));
         Seen recordedLate = at(new Object(), 100);
@@ -47,7 +47,7 @@ final class CutBarrierTest {
     }
 
     @Test
-    void theSameObjectProvesNothingHoweverItsOffsetFits() {
+    void anUnchangedStateObjectDoesNotPassEvenIfItsOffsetMatches() {
         Object before = new Object();
         CutBarrier barrier = cut(at(before, 100));
         for (int i = 0; i < 5; i++) {
@@ -94,7 +94,7 @@ final class CutBarrierTest {
     }
 
     @Test
-    void batchesAboveTheHighestEpochCutNeedNotWait() {
+    void batchesAboveTheHighestTruncatedEpochNeedNotWait() {
         CutBarrier barrier = cut(at(new Object(), 100));
         assertThat(barrier.lets(8)).isTrue();
         assertThat(barrier.lets(7)).isFalse();
@@ -105,7 +105,7 @@ final class CutBarrierTest {
     }
 
     @Test
-    void aRestartWaitsUntilFollowersStandAtItsStart() {
+    void aRestartWaitsUntilFollowersReachItsStartOffset() {
         Object before = new Object();
         CutBarrier barrier = new CutBarrier(Kind.STARTED, 50, -1, true, 9, 9, List.of(at(before, 0)));
         assertThat(awaited(barrier, List.of(at(new Object(), 0)))).containsExactly(FOLLOWER);

@@ -54,7 +54,7 @@ final class EpochCallsTest {
     }
 
     @Test
-    void aCallKeepsItsOwnRefusal() {
+    void aCallKeepsItsOwnRejection() {
         EpochCalls.Call call = add(1, 1).get(0);
         assertThat(call.isDone()).isFalse();
         call.refuse(new BridgeException(ErrorCode.UNKNOWN_PARTITION, "its own"));

@@ -13,7 +13,7 @@ final class EpochsTest {
             List.of(new EpochEntry(2, 10), new EpochEntry(5, 20), new EpochEntry(9, 30));
 
     @Test
-    void endIsThatOfTheLargestEpochNotAbove() {
+    void theEndOffsetIsThatOfTheLargestEpochNotAboveTheRequestedOne() {
         assertThat(Epochs.end(ENTRIES, 1, 40)).isEqualTo(new EpochEnd(-1, -1));
         assertThat(Epochs.end(ENTRIES, 2, 40)).isEqualTo(new EpochEnd(2, 20));
         assertThat(Epochs.end(ENTRIES, 8, 40)).isEqualTo(new EpochEnd(5, 30));
@@ -23,7 +23,7 @@ final class EpochsTest {
     }
 
     @Test
-    void theHighestEpochOfACutIsThatOfItsNewestBatch() {
+    void theHighestTruncatedEpochIsThatOfTheNewestRemovedBatch() {
         assertThat(Epochs.highestFrom(ENTRIES, 15, 40)).isEqualTo(9);
         assertThat(Epochs.highestFrom(ENTRIES, 39, 40)).isEqualTo(9);
         assertThat(Epochs.highestFrom(ENTRIES, 40, 40)).isEqualTo(-1);
@@ -33,7 +33,7 @@ final class EpochsTest {
     }
 
     @Test
-    void aCutThatLeavesNoEntryIsSeen() {
+    void aTruncationThatLeavesNoEpochEntryIsDetected() {
         assertThat(Epochs.emptiedBy(ENTRIES, 10)).isTrue();
         assertThat(Epochs.emptiedBy(ENTRIES, 11)).isFalse();
         assertThat(Epochs.emptiedBy(List.of(), 11)).isTrue();

@@ -40,7 +40,7 @@ final class FenceAdvanceTest {
     }
 
     @Test
-    void oneLifeFromStartToStopAndTheNext() throws BridgeException {
+    void aFenceAdvancesFromStartToStopAndIntoTheNextGeneration() throws BridgeException {
         String fence = next("-", to("m;1", Phase.PREPARING, false));
         assertThat(fence).isEqualTo("v1;m;1;PREPARING;-1;");
         assertThat(next("m;1;PREPARING;-1;", to("m;1", Phase.MIRRORING, false, 0)))
@@ -56,7 +56,7 @@ final class FenceAdvanceTest {
     }
 
     @Test
-    void aPartitionThatIsFurtherStaysAndAGenerationThatWasNeverFencedCanBeStopped() throws BridgeException {
+    void aPartitionInALaterPhaseIsUnchangedAndAnUnfencedGenerationCanBeStopped() throws BridgeException {
         assertThat(next("m;1;STOPPING;1048576;", to("m;1", Phase.MIRRORING, false, 1)))
                 .isEqualTo("v1;m;1;STOPPING;1048576;");
         assertThat(next("m;1;STOPPED;1048576;", to("m;2", Phase.STOPPING, true, 1)))
@@ -75,7 +75,7 @@ final class FenceAdvanceTest {
                 "m;1;STOPPING;-1;           | m;1 | STOPPED   | 0 | INVALID_REQUEST",
                 "m;1;MIRRORING;-1;          | m;1 | STOPPING  | 3 | UNKNOWN_PARTITION",
             })
-    void refused(String present, String ref, Phase phase, int partition, ErrorCode code) {
+    void anInvalidAdvanceIsRejectedWithItsErrorCode(String present, String ref, Phase phase, int partition, ErrorCode code) {
         BridgeException refusal =
                 catchThrowableOfType(BridgeException.class, () -> next(present, to(ref, phase, false, partition)));
         assertThat(refusal).isNotNull();
@@ -83,7 +83,7 @@ final class FenceAdvanceTest {
     }
 
     @Test
-    void withoutABlockOfEpochsNothingIsStopped() {
+    void aStopIsRejectedIfNoBlockOfEpochsIsLeft() {
         BridgeException refusal = catchThrowableOfType(
                 BridgeException.class,
                 () -> FenceAdvance.next(
@@ -98,7 +98,7 @@ final class FenceAdvanceTest {
     /** Requests of many daemons, repeated and in any order, as after an election. */
     @Test
     @DisplayName("State topic rollback: whatever comes, repeated and late, no phase falls")
-    void nothingFalls() throws BridgeException {
+    void noPhaseMovesBackwardsUnderRepeatedAndReorderedRequests() throws BridgeException {
         Random random = new Random(7);
         for (int round = 0; round < 2_000; round++) {
             Fence present = Fence.parse("v1;m;1;PREPARING;-1;");

@@ -30,7 +30,7 @@ final class FenceRulesTest {
     }
 
     @Test
-    void oneLifeFromStartToStopAndTheNext() {
+    void aFenceMayAdvanceFromStartToStopAndIntoTheNextGeneration() {
         List<String> life = List.of(
                 "m;1;PREPARING;-1;",
                 "m;1;MIRRORING;-1;",
@@ -67,7 +67,7 @@ final class FenceRulesTest {
                 "-                            | m;1;MIRRORING;-1;",
                 "-                            | m;1;STOPPED;1048576;",
             })
-    void neverBackwards(String present, String next) {
+    void aFenceNeverMovesBackwards(String present, String next) {
         assertThat(refused(present, next)).isEqualTo(ErrorCode.NOT_MONOTONIC);
     }
 
@@ -78,12 +78,12 @@ final class FenceRulesTest {
     }
 
     @Test
-    void partitionsThatTheTopicHasNotAreRefused() {
+    void partitionsThatTheTopicDoesNotHaveAreRejected() {
         assertThat(refused("m;1;PREPARING;-1;", "m;1;PREPARING;-1;3=MIRRORING")).isEqualTo(ErrorCode.INVALID_REQUEST);
     }
 
     @Test
-    void aNewTopicBeginsClosedAndAboveEarlierLives() {
+    void aNewTopicStartsClosedAndAboveEarlierGenerations() {
         assertThatCode(() -> FenceRules.checkCreates(null, fence("m;1;MIRRORING;-1;"), 1))
                 .doesNotThrowAnyException();
         assertThatCode(() -> FenceRules.checkCreates(fence("m;1;MIRRORING;-1;"), fence("m;2;MIRRORING;-1;"), 1))
@@ -98,7 +98,7 @@ final class FenceRulesTest {
     }
 
     @Test
-    void whoeverCannotSeeTheTopicIsToldWhatIsSo() {
+    void aStalePartitionCountOrStopEpochIsRejectedWithTheCurrentValue() {
         BridgeException count =
                 catchThrowableOfType(BridgeException.class, () -> FenceRules.checkCount("orders", 4, 3));
         assertThat(count.code()).isEqualTo(ErrorCode.PARTITION_COUNT);

@@ -90,7 +90,7 @@ final class FollowerGrantTest {
     }
 
     @Test
-    void aSilentFollowerLimitsNothingUntilItResponds() throws BridgeException {
+    void anUnresponsiveFollowerLimitsNothingUntilItResponds() throws BridgeException {
         silence = Duration.ofSeconds(5);
         append(60);
         append(60);

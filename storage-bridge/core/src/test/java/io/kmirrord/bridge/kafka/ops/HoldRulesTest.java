@@ -42,7 +42,7 @@ final class HoldRulesTest {
         "COMMITTED, 4, ''",
         "RELEASED, 4, ''"
     })
-    void stepsThatCanFollowAttemptFive(Step present, long attempt, String allowed) {
+    void onlyValidStepsAndAttemptsCanFollowAHold(Step present, long attempt, String allowed) {
         assertThat(Stream.of(Step.values())
                         .filter(next -> follows(hold(5, present, "east"), hold(attempt, next, "east"), false))
                         .map(Step::name)

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Tests which requests go on with a restart that an earlier call began. */
+/** Tests which requests resume a restart that an earlier call started. */
 final class RestartTest {
     private static final MirrorRef REF = new MirrorRef("m", 3);
     private static final TopicIdPartition PARTITION = new TopicIdPartition(new UUID(1, 2), 0);
@@ -20,7 +20,7 @@ final class RestartTest {
     }
 
     @Test
-    void onlyTheVeryRequestIsARepetitionWhateverItsTimeout() {
+    void onlyAnIdenticalRequestIsARetryRegardlessOfItsTimeout() {
         Restart restart = new Restart(request(1_000), 4, false);
         assertThat(restart.isOf(request(9))).isTrue();
         assertThat(List.of(
@@ -33,7 +33,7 @@ final class RestartTest {
     }
 
     @Test
-    void itGoesOnOnlyWhereTheLogIsEmptyAsItWasLeft() {
+    void aRestartResumesOnlyIfTheLogIsStillEmptyAtTheSameOffset() {
         Restart emptied = new Restart(request(0), 4, false);
         assertThat(emptied.left(0, 0)).isTrue();
         assertThat(emptied.left(0, 40)).as("appended").isFalse();

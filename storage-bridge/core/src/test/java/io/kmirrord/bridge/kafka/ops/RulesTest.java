@@ -54,7 +54,7 @@ final class RulesTest {
     }
 
     @Test
-    void topicsAllowedLimitsWhatMayBecomeAMirror() {
+    void topicsAllowedLimitsWhichTopicsMayBeMirrored() {
         AllowedTopics some = OperationSettings.of(Map.of("topics.allowed", "orders, billing.*,*-audit,a*b*c"))
                 .topics();
         assertThat(List.of("orders", "billing.", "billing.eu", "x-audit", "-audit", "abc", "a-b-b-c"))
@@ -76,10 +76,10 @@ final class RulesTest {
         }
     }
 
-    /** With a pattern that backtracks this would take longer than the universe is old. */
+    /** A matcher that backtracks would never finish on this input. */
     @Test
     @Timeout(10)
-    void aHostileNameCostsNoTime() {
+    void aPathologicalNameIsMatchedQuickly() {
         String topic = "a".repeat(249);
         assertThat(AllowedTopics.parse("a*".repeat(120) + "b").allows(topic)).isFalse();
         assertThat(AllowedTopics.parse("*a".repeat(120)).allows(topic)).isTrue();
@@ -99,7 +99,7 @@ final class RulesTest {
     }
 
     @Test
-    void recordsAreSpreadOverTime() {
+    void recordsAreRateLimited() {
         Pacer pacer = new Pacer(1_000);
         assertThat(pacer.reserve(500, 0)).isZero();
         assertThat(pacer.reserve(500, 0)).isEqualTo(500_000_000L);

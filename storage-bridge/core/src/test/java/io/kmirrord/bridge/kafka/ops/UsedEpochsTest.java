@@ -14,7 +14,7 @@ final class UsedEpochsTest {
     }
 
     @Test
-    void anIdUsedBeforeBeginsABlockAboveAllThatItWasGiven() {
+    void aReusedTopicIdStartsABlockAboveAllItsEarlierEpochs() {
         assertThat(UsedEpochs.lowestAgain(stopped(-1), -1)).isEqualTo(1 << 20);
         assertThat(UsedEpochs.lowestAgain(stopped(-1), 7)).isEqualTo(1 << 20);
         assertThat(UsedEpochs.lowestAgain(stopped(1 << 20), 7)).isEqualTo(2 << 20);
@@ -22,7 +22,7 @@ final class UsedEpochsTest {
     }
 
     @Test
-    void whatCannotBeReadCountsAsNotRecorded() {
+    void anUnreadableValueCountsAsNotRecorded() {
         assertThat(UsedEpochs.parse(null)).isEqualTo(-1);
         assertThat(UsedEpochs.parse("v1;12")).isEqualTo(12);
         assertThat(UsedEpochs.parse("v1;x")).isEqualTo(-1);
