@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Reads records before they are appended to a compacted topic, whose cleaner reads them too. Decompressing takes time: it
- * happens on a thread of the mirror, so that the others go on. Confined to the shard's queue.
+ * Reads records before they are appended to a compacted topic, whose cleaner reads them too. Decompressing takes time: it happens on a
+ * thread of the mirror, so that other partitions are not blocked. Confined to the shard's queue.
  */
 final class ContentChecks {
     /** Other requests can wait for the memory of a response that is held. */
@@ -59,7 +59,7 @@ final class ContentChecks {
         }
     }
 
-    /** Returns whether an answer is to be checked. */
+    /** Returns whether a response must be checked. */
     boolean concern(String topic, CopyEvent event) {
         return settings.limits().unpackedBytes() > 0
                 && event instanceof CopyEvent.Fetched fetched
@@ -68,9 +68,9 @@ final class ContentChecks {
     }
 
     /**
-     * Checks an answer.
+     * Checks a response.
      *
-     * @param data closed here if nothing takes the outcome any more
+     * @param data closed here if the outcome can no longer be delivered
      * @param outcome called on the queue: with the event itself, or with the problem of its data
      */
     void check(CopyEvent.Outcome event, FetchedPartition data, Consumer<CopyEvent> outcome) {

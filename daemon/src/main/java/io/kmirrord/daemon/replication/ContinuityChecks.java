@@ -19,11 +19,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that fetched data continues the local log, for sources without topic ids. A topic that was deleted and
- * recreated between two fetches answers at the same offsets and epochs, without an error (measured with Kafka 2.1.1:
- * 235 ms from deletion to creation). The batch before the data is fetched again after it: if that is ours, so is the
- * data's log. What is not proved is not appended; the copy begins again and finds out why. Confined to the shard's
- * queue.
+ * Checks that fetched data continues the local log, for sources without topic ids. A topic that was deleted and recreated between two
+ * fetches responds at the same offsets and epochs, without an error (measured with Kafka 2.1.1: 235 ms from deletion to creation). The
+ * batch before the data is fetched again after it: if it matches the local batch, the data belongs to the same log. Unvalidated data is not
+ * appended; replication restarts and determines the cause. Confined to the shard's queue.
  */
 final class ContinuityChecks {
     private static final Duration LONGEST = Duration.ofMinutes(1);
@@ -32,7 +31,7 @@ final class ContinuityChecks {
     private final EventQueue queue;
     private final Map<CopyRunner, Proof> underWay = new HashMap<>();
 
-    /** Fetched data that wants to be appended. */
+    /** Fetched data that is waiting to be appended. */
     record Data(CopyEffect.Append append, FetchedPartition fetched, int batches) {}
 
     ContinuityChecks(MirrorCopies copies, EventQueue queue) {
@@ -55,7 +54,7 @@ final class ContinuityChecks {
         return data.position().fetchOffset() == ours.nextOffset() && data.logStartOffset() <= ours.lastOffset();
     }
 
-    /** Takes data over, to be appended once it is proved. */
+    /** Takes ownership of data, which is appended once it is validated. */
     void prove(CopyRunner runner, TopicIdPartition partition, BatchHeader ours, Data data) {
         SourceLeader source = runner.source();
         Proof proof = new Proof(data);
@@ -81,7 +80,7 @@ final class ContinuityChecks {
         copies.fetch(runner, source, new FetchTarget(position, listener, false, false, runner.allowance()));
     }
 
-    /** Returns whether a fetch has to wait for a proof, after which it is carried out. */
+    /** Returns whether a fetch must wait for a validation, after which it is sent. */
     boolean delays(CopyRunner runner, CopyEffect.Fetch fetch) {
         Proof proof = underWay.get(runner);
         if (proof == null) {
@@ -92,8 +91,8 @@ final class ContinuityChecks {
     }
 
     /**
-     * Gives up proofs that have no answer for long: their requests may wait for memory that only the data held here can free.
-     * To be called again and again.
+     * Abandons validations that have waited too long for a response: their requests may be waiting for memory that only the data held here
+     * can free. Must be called periodically.
      */
     void expire(long nanos) {
         underWay.entrySet().stream()
@@ -103,7 +102,7 @@ final class ContinuityChecks {
                 .forEach(this::drop);
     }
 
-    /** Gives a proof up, if there is one: its data is not appended. */
+    /** Abandons the pending validation, if any; its data is not appended. */
     void drop(CopyRunner runner) {
         Proof proof = underWay.remove(runner);
         if (proof != null) {
@@ -142,7 +141,7 @@ final class ContinuityChecks {
         }
     }
 
-    /** @param error of the source if it answered one: some do not pass, such as a right that was taken away */
+    /** @param error the source's error, if any; some are permanent, such as a revoked permission */
     private static void refuse(CopyRunner runner, Proof proof, Errors error, String why) {
         proof.data.fetched().close();
         runner.appended(

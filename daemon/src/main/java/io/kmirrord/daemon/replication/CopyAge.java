@@ -6,20 +6,20 @@ import java.util.Deque;
 import java.util.Iterator;
 
 /**
- * The age of a copy: the time since it last held everything that its source had. This is kmirrord's lag in seconds.
+ * The age of a mirror partition: the time since it last had all of its source's records. This is kmirrord's lag in seconds.
  *
- * <p>The source's end moves on while a copy follows it, so a busy copy is never level with the newest end. Therefore the end
- * is remembered about once a second, and the copy is as old as the newest remembered end that it has reached. All times are
- * of one clock. Not thread-safe.
+ * <p>The source's end offset advances during replication, so a busy partition never reaches the latest one. The end offset is therefore
+ * sampled about once a second, and the age is that of the newest sample that the partition has reached. All times come from the same clock.
+ * Not thread-safe.
  */
 public final class CopyAge {
     private static final long EVERY_MS = 1_000;
     private static final int MAX_ENDS = 64;
 
-    /** Not reached yet, oldest first. */
+    /** The samples not reached yet, oldest first. */
     private final Deque<SourceEnd> ahead = new ArrayDeque<>();
 
-    /** Between two remembered ends. */
+    /** The interval between two samples. */
     private long everyMs = EVERY_MS;
 
     private long levelMs;
@@ -28,15 +28,15 @@ public final class CopyAge {
     private record SourceEnd(long offset, long atMs) {}
 
     /**
-     * Makes one.
+     * Creates an instance.
      *
-     * @param levelMs when the copy last held everything, as recorded before; -1 if that is not known
+     * @param levelMs when the partition was last caught up, as previously recorded; -1 if unknown
      */
     public CopyAge(long levelMs) {
         this.levelMs = levelMs;
     }
 
-    /** The source answered with its end, its high watermark; the copy has reached an offset. */
+    /** Records the source's end offset (its high watermark) and the offset that replication has reached. */
     public void answered(long sourceEnd, long reached, long nowMs) {
         reached(reached);
         answeredMs = nowMs;
@@ -55,7 +55,7 @@ public final class CopyAge {
         }
     }
 
-    /** The copy has reached an offset. */
+    /** Records that replication has reached an offset. */
     public void reached(long offset) {
         for (SourceEnd next = ahead.peekFirst(); next != null && next.offset <= offset; next = ahead.peekFirst()) {
             levelMs = next.atMs;
@@ -63,7 +63,7 @@ public final class CopyAge {
         }
     }
 
-    /** Keeps every other end from now on: the further behind a copy is, the less a second matters. */
+    /** Keeps only every second sample from now on: the larger the lag, the less a second matters. */
     private void thinOut() {
         everyMs *= 2;
         boolean keep = false;
@@ -80,15 +80,15 @@ public final class CopyAge {
         return answeredMs;
     }
 
-    /** When the copy last held everything that the source had; -1 if it never did. */
+    /** When the partition was last caught up with the source; -1 if it never was. */
     public long levelMs() {
         return levelMs;
     }
 
     /**
-     * The lag in milliseconds; -1 if the copy never held everything.
+     * The lag in milliseconds; -1 if the partition was never caught up.
      *
-     * @param quietMs how long a source that works may be silent: a copy that was level at its last answer has no lag till then
+     * @param quietMs how long a healthy source may be silent; until then, a partition that was caught up at the last response has no lag
      */
     public long lagMs(long nowMs, long quietMs) {
         if (levelMs < 0) {

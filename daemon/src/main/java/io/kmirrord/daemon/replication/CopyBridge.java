@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Turns effects of a copy into requests to the bridge, and answers into events. Thread-safe; the sinks are
- * called on the client's reader thread, or at once when there is no connection.
+ * Turns replication effects into requests to the bridge, and responses into events. Thread-safe; the sinks are called on the client's
+ * reader thread, or immediately when there is no connection.
  */
 final class CopyBridge {
     private final BridgeClient client;
@@ -42,9 +42,9 @@ final class CopyBridge {
     }
 
     /**
-     * Appends.
+     * Appends records.
      *
-     * @param released run once, when the records are not touched any more; before the sink
+     * @param released run once, before the sink, when the records are no longer accessed
      */
     void append(
             CopyRunner.Target target,

@@ -9,31 +9,31 @@ public sealed interface CopyEffect {
     /**
      * Opens the leadership. Outcome: Begun, Refused, Unanswered.
      *
-     * @param sourceLeaderEpoch the highest that the source has reported, which after a restore is not its present one
+     * @param sourceLeaderEpoch the highest that the source has reported, which after a restore is not its current one
      */
     record Begin(long attempt, int leaderEpoch, int sourceLeaderEpoch) implements CopyEffect {}
 
     /**
-     * Asks the source for the end of an epoch. If that reaches the local log end, compares the last batch too: a source that was
-     * restored, or a recreated topic without an id, can have other records in the same epoch. Outcome: TailChecked,
-     * TailCompacted, SourceFailed.
+     * Requests the end offset of an epoch from the source. If that reaches the local log end, compares the last batch too: a source that
+     * was restored, or a recreated topic without an id, can have other records in the same epoch. Outcome: TailChecked, TailCompacted,
+     * SourceFailed.
      */
     record CheckTail(long attempt, int sourceLeaderEpoch, int epoch, long logEnd) implements CopyEffect {}
 
-    /** Asks the source for its first and last offset. Outcome: OffsetsListed, SourceFailed. */
+    /** Requests the source's earliest and latest offsets. Outcome: OffsetsListed, SourceFailed. */
     record ListOffsets(long attempt, int sourceLeaderEpoch) implements CopyEffect {}
 
     /**
-     * Fetches from an offset on until data or an error comes. Outcome: Fetched, Diverged, SourceFailed, Unreadable.
+     * Fetches from an offset until data or an error arrives. Outcome: Fetched, Diverged, SourceFailed, Unreadable.
      *
      * @param lastEpoch epoch of the batch before the offset, -1 for none
      */
     record Fetch(long attempt, SourceLeader from, long offset, int lastEpoch) implements CopyEffect {}
 
-    /** Fetches no more. */
+    /** Stops fetching. */
     record StopFetch() implements CopyEffect {}
 
-    /** Appends the records of the present event. Outcome: Appended, Refused, Unanswered. */
+    /** Appends the records of the current event. Outcome: Appended, Refused, Unanswered. */
     record Append(long attempt, long token, long expectedEnd) implements CopyEffect {}
 
     /** Outcome: LogStartSet, Refused, Unanswered. */

@@ -7,10 +7,10 @@ import io.kmirrord.statemachine.decision.FailureCode;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Event of a copy. */
+/** An input event of a partition's replication state machine. */
 public sealed interface CopyEvent {
 
-    /** Leadership at the source, or a blocker of the topic, changed. */
+    /** The leadership on the source, or a blocker of the topic, changed. */
     record SourceChanged(SourceStatus status) implements CopyEvent {}
 
     /** The source's log may have been replaced since it was compared: the connection broke, or the topic id changed. */
@@ -22,7 +22,7 @@ public sealed interface CopyEvent {
     }
 
     /**
-     * BEGIN was answered; values as in {@link io.kmirrord.bridge.wire.Response.Begun}.
+     * The response to BEGIN; values as in {@link io.kmirrord.bridge.wire.Response.Begun}.
      *
      * @param anchorEpoch see {@link io.kmirrord.statemachine.Anchor#epochAt}
      */
@@ -30,14 +30,14 @@ public sealed interface CopyEvent {
             long attempt, long token, long logStart, long logEnd, long highWatermark, int lastEpoch, int anchorEpoch)
             implements Outcome {}
 
-    /** The bridge refused. */
+    /** The bridge rejected the request. */
     record Refused(long attempt, Operation operation, ErrorCode code, long value, String message) implements Outcome {}
 
-    /** The connection to the bridge broke, or there was no answer: whether it was done is not known. */
+    /** The connection to the bridge broke, or no response arrived, so the outcome of the request is unknown. */
     record Unanswered(long attempt, Operation operation, String message) implements Outcome {}
 
     /**
-     * OffsetsForLeaderEpoch was answered: largest epoch not above the one asked (-1: none), and its end.
+     * The OffsetsForLeaderEpoch response: the largest epoch not above the requested one (-1 for none), and its end offset.
      *
      * @param tail of the last batch that both logs have; {@link Tail#ABSENT} if the epoch does not reach the local log end
      * @param commonEnd offset after the last batch that is equal in both; -1 if none was found
@@ -59,26 +59,26 @@ public sealed interface CopyEvent {
     record OffsetsListed(long attempt, long earliest, long latest) implements Outcome {}
 
     /**
-     * Data of the source, or news of it without data.
+     * A fetch response from the source, with or without data.
      *
-     * @param batches null when there are none; the fetch then goes on by itself
+     * @param batches null if there are none; the fetch then continues automatically
      */
     record Fetched(long attempt, @Nullable BatchRange batches, long sourceHighWatermark, long sourceLogStart)
             implements Outcome {}
 
     /**
-     * Data in front of which, or in which, the source's cleaner removed records that were not copied, among them maybe
-     * tombstones of keys that the copy holds.
+     * Data before or within which the source's cleaner removed unreplicated records, possibly including tombstones for keys that the mirror
+     * partition holds.
      */
     record TombstonesMissed(long attempt, long offset) implements Outcome {}
 
-    /** The source's log differs from ours: it ends the epoch requested, or a lower one, below our end. */
+    /** The source's log diverges from the local log: the requested epoch, or a lower one, ends below the local log end offset. */
     record Diverged(long attempt, int epoch, long endOffset) implements Outcome {}
 
-    /** The source refused, with a code, or could not be reached ({@link Errors#NONE}). */
+    /** The source rejected the request with an error code, or was unreachable ({@link Errors#NONE}). */
     record SourceFailed(long attempt, Errors error, String message) implements Outcome {}
 
-    /** Fetched bytes that are not to be appended: no record batches, or some that would harm the broker. */
+    /** Fetched bytes that must not be appended: they are not record batches, or would harm the broker. */
     record Unusable(long attempt, FailureCode code, String message) implements Outcome {}
 
     record Appended(long attempt, long logEnd, long highWatermark) implements Outcome {}
@@ -88,7 +88,7 @@ public sealed interface CopyEvent {
     /** The log start may follow that of the source up to an offset. */
     record LogStartAllowed(long attempt, long offset) implements Outcome {}
 
-    /** The high watermark here, requested because {@link Progress#wantsHighWatermark}. */
+    /** The high watermark on the destination, requested because {@link Progress#wantsHighWatermark}. */
     record HighWatermark(long attempt, long offset) implements Outcome {}
 
     /** The delay of {@link CopyEffect.Schedule} is over. */

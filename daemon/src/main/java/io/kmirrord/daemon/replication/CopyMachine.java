@@ -14,19 +14,19 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Decides for one copy: what runs while a partition is MIRRORING. Pure and immutable.
+ * The replication state machine of one partition, which runs while the partition is MIRRORING. Pure and immutable.
  *
- * <p>What leads where:
+ * <p>Transitions:
  * <pre>
  *  WAITING ----- source leader known, DLE above SLE -----------------> BEGINNING
- *  BEGINNING --- begun, tail as at the source -----------------------> COPYING
+ *  BEGINNING --- begun, tail matches the source ---------------------> COPYING
  *  COPYING ----- connection to the source interrupted ---------------> BEGINNING
- *  any --------- diverged, gap, error that will not pass, blocker --> ENDED, reported
- *  any --------- error that may pass, SLE at the DLE, no leader -----> WAITING
+ *  any --------- diverged, gap, non-retriable error, blocker --------> ENDED, reported
+ *  any --------- retriable error, SLE at the DLE, no leader ---------> WAITING
  * </pre>
  *
- * <p>An effect carries the number of its attempt, and the outcome of an earlier attempt is ignored. An append comes
- * before the fetch of the batches that follow it.
+ * <p>An effect carries the number of its attempt, and the outcome of an earlier attempt is ignored. An append comes before the fetch of the
+ * batches that follow it.
  */
 public final class CopyMachine {
     private final Recovery recovery;
@@ -40,7 +40,7 @@ public final class CopyMachine {
     }
 
     /**
-     * Returns what follows from an event.
+     * Returns the step that results from an event.
      *
      * @param random for the jitter of back-offs
      */
@@ -87,7 +87,7 @@ public final class CopyMachine {
         return new CopyStep(step.next(), effects, step.reason());
     }
 
-    /** Returns the phase of a copy by the source's status alone, with nothing under way. */
+    /** Returns the phase that follows from the source's status alone, with no request in flight. */
     private CopyStep from(Head given, String why) {
         Head head = given.next();
         Failure blocker = head.status().blocker();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.replication;
 
-/** Counts what is copied. Thread-safe; no method blocks. */
+/** Counts replicated data. Thread-safe; no method blocks. */
 public interface CopyMeter {
     /** Batches arrived from the source, whether they can be appended or not; 1 byte or more. */
     void fetched(String mirror, long bytes);

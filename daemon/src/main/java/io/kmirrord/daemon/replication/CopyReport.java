@@ -5,37 +5,37 @@ import io.kmirrord.statemachine.Divergence;
 import io.kmirrord.statemachine.decision.Failure;
 
 /**
- * Report of a copy to the state machine of its partition. All but {@link SourceAnswered}, {@link Progressed} and {@link EpochSeen}
- * end the copy.
+ * A report from replication to the partition's state machine. All but {@link SourceAnswered}, {@link Progressed} and {@link EpochSeen} end
+ * replication.
  */
 public sealed interface CopyReport {
 
-    /** The source answered a fetch: its high watermark, and how far the copy was then. */
+    /** The source responded to a fetch. Carries its high watermark and the offset replicated at that time. */
     record SourceAnswered(long sourceEnd, long reached) implements CopyReport {}
 
     /**
-     * Batches were appended, or the source said that there is nothing new.
+     * Batches were appended, or the source reported no new records.
      *
-     * @param level all that the source has is here or being appended
+     * @param level whether all of the source's records are on the destination or being appended
      */
     record Progressed(long end, boolean level) implements CopyReport {}
 
-    /** The source's metadata shows a leader epoch; the copy waits while ours is not above it. */
+    /** The source's metadata shows a leader epoch; replication waits until the local epoch is above it. */
     record EpochSeen(int sourceLeaderEpoch) implements CopyReport {}
 
-    /** The source does not contain the copy any more; see {@link io.kmirrord.statemachine.Event.SourceDiverged}. */
+    /** The source no longer contains the replicated log; see {@link io.kmirrord.statemachine.Event.SourceDiverged}. */
     record Diverged(Divergence divergence, String detail, long offset, int lastEpoch) implements CopyReport {
         Diverged(Divergence divergence, String detail, long offset) {
             this(divergence, detail, offset, -1);
         }
     }
 
-    /** The source's cleaner removed records from an offset on before they were copied, among them maybe tombstones. */
+    /** The source's cleaner removed unreplicated records, possibly including tombstones, starting at an offset. */
     record TombstonesMissed(long offset) implements CopyReport {}
 
-    /** The source begins above the end of the copy. */
+    /** The source's log start offset is above the end of the mirror partition. */
     record Gap(long end, long sourceLogStart) implements CopyReport {}
 
-    /** Repeating does not help, or did not. */
+    /** The error is not retriable, or the retries failed. */
     record Failed(Failure failure) implements CopyReport {}
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Decides the steps of a running copy: fetch, append, and follow the log start. Pure. */
+/** Decides the steps of active replication: fetch, append, and follow the log start. Pure. */
 final class CopyRules {
     private final Limits limits;
     private final Recovery recovery;
@@ -102,7 +102,7 @@ final class CopyRules {
             return recovery.end(head, new CopyReport.Diverged(Divergence.BATCHES, what, batches.baseOffset()), what);
         }
         if (batches.highestEpoch() > sourceEpoch) {
-            // No checksum covers the epoch of a batch: believed only when metadata confirms it
+            // No checksum covers the epoch of a batch: it is trusted only when metadata confirms it
             // (hazards.md#corrupt-leader-epoch).
             return recovery.doubt(
                     head,
@@ -119,7 +119,7 @@ final class CopyRules {
         return List.of(new CopyEffect.Report(progress.report()));
     }
 
-    /** Adds what the progress allows: the next fetch, the log start. */
+    /** Adds the effects that the progress allows: the next fetch and a log start update. */
     private CopyStep goOn(Head head, Progress given, List<CopyEffect> first) {
         Progress progress = given;
         List<CopyEffect> effects = new ArrayList<>(first);
@@ -154,7 +154,7 @@ final class CopyRules {
 
     private CopyStep refused(Copying state, CopyEvent.Refused refused, RandomGenerator random) {
         if (refused.operation() == Operation.SET_LOG_START && Reaction.to(refused.code()) == Reaction.WAIT) {
-            // Asked again when the next answer of the source or of the bridge comes: it must not hold up the copy.
+            // Retried at the next response from the source or the bridge: it must not block replication.
             Progress progress = state.progress();
             return CopyStep.stay(new Copying(
                     state.head(), progress.logStartSet(progress.log().start())));

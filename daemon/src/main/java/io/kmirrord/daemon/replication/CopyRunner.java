@@ -47,10 +47,10 @@ public final class CopyRunner {
     private double bytesPerOffset;
 
     /**
-     * Partition to copy.
+     * The partition to replicate.
      *
-     * @param sourceClusterId that this generation copied from, null if from none yet
-     * @param highestSourceEpoch under which this generation could append so far, -1 if not known
+     * @param sourceClusterId the cluster that this generation has replicated from, null if none yet
+     * @param highestSourceEpoch the highest under which this generation could append so far, -1 if unknown
      * @param continuity as recorded
      */
     public record Target(
@@ -101,7 +101,7 @@ public final class CopyRunner {
         }
     }
 
-    /** Returns whether the source has reported two topic ids since this copy started, for a topic with a derived id. */
+    /** Returns whether the source has reported two topic ids since this runner started, for a topic with a derived id. */
     boolean sourceIdChanged() {
         return !sourceId.equals(Uuid.ZERO_UUID)
                 && !sourceId.equals(firstSourceId)
@@ -118,7 +118,7 @@ public final class CopyRunner {
         last = now;
     }
 
-    /** Returns the source leader that this copy fetches from. */
+    /** Returns the source leader that this runner fetches from. */
     SourceLeader source() {
         return state.head().source();
     }
@@ -136,17 +136,17 @@ public final class CopyRunner {
         return tombstones;
     }
 
-    /** When the source last answered with its end, by {@link System#nanoTime}; before that, when the copy was started. */
+    /** When the source last reported its end offset, by {@link System#nanoTime}; before that, when the runner was started. */
     long answeredNanos() {
         return answeredNanos;
     }
 
-    /** The progress of a copy under way, or null. */
+    /** The progress of active replication, or null. */
     public @Nullable Progress progress() {
         return state instanceof Copying copying ? copying.progress() : null;
     }
 
-    /** Bytes that the copy still has to get, by the size of what it got last; -1 before the source has answered. */
+    /** The bytes left to replicate, estimated from the size of the last fetched data; -1 before the source has responded. */
     long bytesBehind() {
         Progress now = progress();
         return now == null || now.sourceHighWatermark() < 0
@@ -159,7 +159,7 @@ public final class CopyRunner {
         handle(new CopyEvent.LogStartAllowed(attempt(), offset));
     }
 
-    /** The progress when it last copied: stays while the source is away. Null before it began to copy. */
+    /** The most recent replication progress, retained while the source is unreachable. Null before replication has started. */
     public @Nullable Progress lastProgress() {
         return lastProgress;
     }
@@ -199,7 +199,7 @@ public final class CopyRunner {
 
     private void reportAnswer(Progress progress) {
         long sourceEnd = progress.sourceHighWatermark();
-        // Until it has fetched records, a copy cannot tell how far behind it is.
+        // The lag in bytes is unknown until records have been fetched.
         if (sourceEnd >= 0 && (bytesPerOffset > 0 || sourceEnd <= progress.log().end())) {
             allowance.sourceAt(sourceEnd, bytesPerOffset, copies.isFarBehind(bytesBehind()), answeredNanos);
         }
@@ -207,9 +207,9 @@ public final class CopyRunner {
     }
 
     /**
-     * Steps.
+     * Runs one step of the state machine.
      *
-     * @param data what an Append of this step appends; closed here unless it is appended
+     * @param data the data for an Append of this step; closed here unless it is appended
      */
     void handle(CopyEvent event, @Nullable FetchedPartition data) {
         if (stopping) {
@@ -229,7 +229,7 @@ public final class CopyRunner {
         state = step.next();
         Progress progress = progress();
         if (progress != null) {
-            // A copy that begins anew knows the source's end only once that answers.
+            // After replication restarts, the source's end offset is unknown until the source responds.
             if (lastProgress == null || progress.sourceHighWatermark() >= 0) {
                 lastProgress = progress;
             }
@@ -271,7 +271,7 @@ public final class CopyRunner {
         }
     }
 
-    /** An append was answered, or will not be. */
+    /** Handles the response to an append, or its loss. */
     void appended(CopyEvent outcome, long bytes) {
         appendsInFlight--;
         if (outcome instanceof CopyEvent.Appended) {
@@ -281,7 +281,7 @@ public final class CopyRunner {
         completeIfStopped();
     }
 
-    /** Takes no more events; completes when no append is under way. */
+    /** Stops accepting events; completes when no append is in flight. */
     CompletableFuture<Void> stop() {
         stopping = true;
         completeIfStopped();

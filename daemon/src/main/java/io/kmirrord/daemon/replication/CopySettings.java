@@ -16,18 +16,18 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings and services that the copies of a mirror share.
+ * Settings and services that the partitions of a mirror share.
  *
  * @param tails compares the last batch of a log with the source's; thread-safe
  * @param partitionMaxBytes of one partition in one fetch
- * @param pace at which limits let fetches go
- * @param refresh asks for source metadata; thread-safe
- * @param answer the same; completes when a request that begins from now on was answered and reported, and not while the source cannot
- *     be reached; thread-safe
- * @param awaySinceMs wall clock of the source's last answer, -1 while it answers; thread-safe
+ * @param pace at which the rate limits admit fetches
+ * @param refresh requests source metadata; thread-safe
+ * @param answer the same; completes when the response to a request started after the call has been reported, and not while the source is
+ *     unreachable; thread-safe
+ * @param awaySinceMs wall-clock time of the source's last response, -1 while it is reachable; thread-safe
  * @param blocked why a topic may not be mirrored from this source, null if it may; thread-safe
- * @param compacted whether the log cleaner works at a topic here, or may soon; thread-safe
- * @param checks where records are read that the cleaner will read
+ * @param compacted whether the log cleaner processes a topic on the destination, or may soon; thread-safe
+ * @param checks reads the records that the cleaner will read
  * @param random for jitter; used by one shard only
  */
 public record CopySettings(

@@ -3,7 +3,7 @@ package io.kmirrord.daemon.replication;
 
 import io.kmirrord.daemon.source.SourceLeader;
 
-/** State of a copy. */
+/** The replication state of a partition. */
 public sealed interface CopyState {
 
     /** Returns the fields that all states share. */
@@ -12,10 +12,10 @@ public sealed interface CopyState {
     CopyPhase phase();
 
     /**
-     * Returns the initial state of a copy.
+     * Returns the initial state.
      *
      * @param leaderEpoch DLE of the leadership that it runs under; it never outlives that
-     * @param highestSourceEpoch under which earlier copies of this generation could append, -1 if not known
+     * @param highestSourceEpoch under which earlier runs of this generation could append, -1 if not known
      */
     static CopyState initial(int leaderEpoch, int highestSourceEpoch) {
         return new Waiting(new Head(leaderEpoch, highestSourceEpoch, SourceStatus.NONE, 0, 0, 0));
@@ -25,9 +25,9 @@ public sealed interface CopyState {
      * Fields of every state.
      *
      * @param highestSourceEpoch the highest SLE below the DLE so far: a batch with a higher epoch is a foreign write
-     * @param attempt identity of what is under way; only grows
-     * @param failures of every kind, in a row, since the last append that succeeded
-     * @param doubts those of them that are reported after some in a row
+     * @param attempt identifies the requests in flight; only increases
+     * @param failures consecutive failures of any kind since the last successful append
+     * @param doubts those failures that are reported only after several consecutive occurrences
      */
     record Head(int leaderEpoch, int highestSourceEpoch, SourceStatus status, long attempt, int failures, int doubts) {
         Head next() {
@@ -54,7 +54,7 @@ public sealed interface CopyState {
             return new Head(leaderEpoch, highest, sourceStatus, attempt, failures, doubts);
         }
 
-        /** The leader at the source; only states that need one are built while there is one. */
+        /** The leader on the source. States that need one are only created while it exists. */
         SourceLeader source() {
             SourceLeader source = status.source();
             if (source == null) {
@@ -75,7 +75,7 @@ public sealed interface CopyState {
     /**
      * See {@link CopyPhase#BEGINNING}.
      *
-     * @param stage what is being waited for
+     * @param stage the step that is awaited
      * @param log the local log as BEGIN found it; {@link LogEnd#UNREAD} before that
      */
     record Beginning(Head head, Stage stage, LogEnd log) implements CopyState {

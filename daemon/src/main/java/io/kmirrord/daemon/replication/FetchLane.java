@@ -53,7 +53,7 @@ final class FetchLane {
     private final Set<TopicIdPartition> changed = new HashSet<>();
     /** To be forgotten with the next request. */
     private final Set<TopicIdPartition> removed = new HashSet<>();
-    /** Of all partitions in the session. */
+    /** The last reported offsets of all partitions in the session. */
     private final Map<TopicIdPartition, SourceLog> known = new HashMap<>();
 
     private @Nullable FetchSession session;
@@ -68,7 +68,7 @@ final class FetchLane {
     private Runnable afterProcessing = () -> {};
     private boolean closed;
     private int failures;
-    /** Of the session, at its last response; null before the first. */
+    /** The session's connection at its last response; null before the first. */
     private @Nullable BrokerConnection connection;
 
     private Load load = Load.EMPTY;
@@ -107,7 +107,7 @@ final class FetchLane {
     /** A target for which the last response had no records. The offsets are -1 until the source has reported them. */
     record Unchanged(FetchTarget target, long highWatermark, long logStart) {}
 
-    /** Last answer of the session: it names a partition again only when one of these changes, or with data. */
+    /** The offsets that the session last reported. A response includes a partition again only when one of them changes, or with data. */
     private static final class SourceLog {
         private long highWatermark = -1;
         private long start = -1;
@@ -247,7 +247,7 @@ final class FetchLane {
             open.options(next);
             return open.fetch(positions, gone);
         } catch (RuntimeException e) {
-            // A broker that left the cluster: nothing is known of it any more.
+            // The broker has left the cluster, so its metadata is no longer available.
             return CompletableFuture.failedFuture(e);
         }
     }

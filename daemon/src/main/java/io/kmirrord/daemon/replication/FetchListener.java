@@ -8,14 +8,16 @@ import io.kmirrord.protocol.WireException;
 public interface FetchListener {
 
     /**
-     * An answer. With data, an error or a diverging epoch the target is done; without, the fetch goes on.
+     * Handles a response. Data, an error or a diverging epoch completes the target; otherwise the fetch continues.
      *
      * @param answer to be closed by the listener
      */
     void fetched(FetchedPartition answer);
 
-    /** The source answered and left the partition out: it has nothing new. Called about once a second, less often among
-     * thousands of partitions; the fetch goes on. */
+    /**
+     * The source's response omitted the partition, which has no new records. Called about once a second, less often among thousands of
+     * partitions; the fetch continues.
+     */
     default void unchanged(long highWatermark, long logStart) {}
 
     /** The broker could not be reached, more than once in a row; the target is done. */

@@ -9,13 +9,16 @@ import io.kmirrord.protocol.FetchPosition;
  *
  * @param position as sent to the source
  * @param listener called on the shard's queue
- * @param farBehind whether the copy has more to get than one fetch brings
+ * @param farBehind whether the partition lags by more than one fetch
  * @param caughtUp whether it has all that the source reported, so that it may wait for a round
  * @param allowance of the partition
  */
 public record FetchTarget(
         FetchPosition position, FetchListener listener, boolean farBehind, boolean caughtUp, Allowance allowance) {
-    /** Returns what is counted against limits from its turn on: the next data for a copy that is nearly up to date may be far away. */
+    /**
+     * Returns the bytes that count against rate limits once the fetch is admitted. For a partition that is nearly caught up, the next data
+     * may not arrive for a long time.
+     */
     int countedBytes() {
         return farBehind ? position.maxBytes() : 0;
     }

@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Converts a fetch response to a copy event, without reading its records. Pure. */
+/** Converts a fetch response to a replication event, without reading its records. Pure. */
 final class FetchedEvents {
     private FetchedEvents() {}
 
-    /** @param tombstonesMayBeGone the source may have removed tombstones that were not copied yet */
+    /** @param tombstonesMayBeGone the source may have removed tombstones that were not replicated yet */
     static CopyEvent.Outcome of(long attempt, FetchedPartition answer, boolean tombstonesMayBeGone) {
         if (answer.error() != Errors.NONE) {
             return new CopyEvent.SourceFailed(
@@ -58,7 +58,8 @@ final class FetchedEvents {
                         "its batches jump to offset " + range.nextOffset() + ", above the high watermark "
                                 + answer.highWatermark() + "; no checksum covers the offset");
             }
-            // A broker notes the high watermark before it reads: what became readable between lies above it.
+            // A broker samples the high watermark before it reads, so records that became readable in between are above
+            // it.
             long highWatermark = Math.max(answer.highWatermark(), range.nextOffset());
             return new CopyEvent.Fetched(attempt, range, highWatermark, answer.logStartOffset());
         } catch (WireException e) {
@@ -68,7 +69,7 @@ final class FetchedEvents {
         }
     }
 
-    /** Returns whether offsets are possible and rise from batch to batch. */
+    /** Returns whether the offsets are valid and increase from batch to batch. */
     static boolean rising(List<BatchHeader> headers) {
         long next = Long.MIN_VALUE;
         for (BatchHeader header : headers) {

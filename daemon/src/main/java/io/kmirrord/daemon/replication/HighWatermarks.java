@@ -71,7 +71,7 @@ final class HighWatermarks {
         }
     }
 
-    /** Requests those of the partitions whose turn it is, unless a request is in flight. */
+    /** Requests the high watermarks of the next waiting partitions, unless a request is in flight. */
     void poll() {
         if (!reported.isDone()) {
             return;
@@ -103,7 +103,7 @@ final class HighWatermarks {
         reported = new CompletableFuture<>();
         queue.then(ChunkedDescribe.withoutEpochs(bridge, List.copyOf(requested.keySet())), (description, problem) -> {
             try {
-                // Without an answer the next poll asks again, and WATCH reports a lost connection.
+                // Without a response, the next poll retries, and WATCH reports a lost connection.
                 if (description != null) {
                     report(description, requested);
                 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * End of a local log, compared with the source's log. Immutable.
  *
- * @param tail how the last batch that both have compares
+ * @param tail the result of comparing the last batch that both logs have
  * @param ours header of the last local batch, null if none can be read
  * @param commonEnd offset after the last batch that is equal in both; -1 if none was found
  */

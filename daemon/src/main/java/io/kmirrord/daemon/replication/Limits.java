@@ -4,12 +4,11 @@ package io.kmirrord.daemon.replication;
 import io.kmirrord.protocol.Backoff;
 
 /**
- * Bounds of a partition mirror.
+ * The replication limits of a mirror partition.
  *
- * @param appendsInFlight at once, 1 or more
- * @param bytesAhead above the high watermark, at most; the append that crosses the bound is the last
- * @param doubtfulAttempts how often in a row something that looks like corruption, or like a right that is gone, is tried again before
- *     ENDED
- * @param unpackedBytes memory that a broker may need to read the records of one batch of a compacted topic; 0: not checked
+ * @param appendsInFlight concurrent appends, 1 or more
+ * @param bytesAhead the maximum above the high watermark; the append that crosses the limit is the last
+ * @param doubtfulAttempts the consecutive retries before ENDED after an error that suggests corruption or a revoked permission
+ * @param unpackedBytes memory that a broker may need to read the records of one batch of a compacted topic; 0 disables the check
  */
 public record Limits(int appendsInFlight, long bytesAhead, Backoff backoff, int doubtfulAttempts, long unpackedBytes) {}

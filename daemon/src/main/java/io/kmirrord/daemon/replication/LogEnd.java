@@ -2,9 +2,9 @@
 package io.kmirrord.daemon.replication;
 
 /**
- * The local log as its leader has it.
+ * The local log on its leader.
  *
- * @param end LEO, and what is being appended
+ * @param end the LEO, including appends in flight
  * @param lastEpoch epoch of the last batch, -1 for none; if the source has compacted it away, the one that it lists instead
  */
 public record LogEnd(long token, long start, long end, long highWatermark, int lastEpoch) {

@@ -29,10 +29,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The copies of one mirror on one shard, and the fetchers that they share. Confined to the shard's queue. */
+/** The replicating partitions of one mirror on one shard, and the fetchers that they share. Confined to the shard's queue. */
 public final class MirrorCopies implements AutoCloseable {
     private static final long QUIET_MS = 2_000;
-    /** Of one partition in one fetch, however low a limit is, and before its size is known. */
+    /** The minimum fetch size of a partition, however low a rate limit is; also used before the partition's size is known. */
     private static final int LEAST_BYTES = 64 << 10;
 
     private static final int FETCHES_PER_SECOND = 4;
@@ -50,7 +50,7 @@ public final class MirrorCopies implements AutoCloseable {
 
     private final Map<Integer, BrokerFetcher> fetchers = new HashMap<>();
     private final Map<CopyRunner, Fetching> fetching = new HashMap<>();
-    /** Copies that began beside a blocker which the source has not confirmed since. */
+    /** Runners that started while a blocker was recorded, which the source has not confirmed since. */
     private final Set<CopyRunner> doubting = new HashSet<>();
 
     private final ContinuityChecks proofs;
@@ -71,13 +71,13 @@ public final class MirrorCopies implements AutoCloseable {
         proofs = new ContinuityChecks(this, queue);
     }
 
-    /** Takes over a newer view of the source. */
+    /** Applies a newer view of the source. */
     public void view(SourceView now) {
         view = now;
         List.copyOf(runners).forEach(this::reportSource);
     }
 
-    /** Takes over which topics may not be copied into, whatever the source says of them, and why. */
+    /** Sets the topics that must not be replicated into, regardless of the source's metadata, with the reasons. */
     public void blocked(Map<String, Failure> topics) {
         if (topics.equals(blocked)) {
             return;
@@ -87,20 +87,20 @@ public final class MirrorCopies implements AutoCloseable {
     }
 
     /**
-     * Starts a copy; what it finds goes to the listener, on the queue.
+     * Starts replicating a partition. Reports go to the listener, on the queue.
      *
-     * @param allowance of the partition; it outlives the copy, so that it covers an outage that ended the previous copy
+     * @param allowance of the partition; it outlives the runner, so that it covers an outage that ended the previous runner
      */
     public CopyRunner start(
             CopyRunner.Target target, Allowance allowance, Tombstones tombstones, Consumer<CopyReport> listener) {
         CopyRunner runner = new CopyRunner(target, allowance, machine, settings.random(), this, tombstones, listener);
         runners.add(runner);
         if (sourceStatus(runner).blocker() == null) {
-            // Not within the call: what it reports at once must find the caller ready.
+            // Posted, so that the caller is ready for an immediate report.
             queue.post(() -> reportSource(runner));
         } else {
-            // The view is older than this copy, and an operator may have fixed the cause since. So the copy waits for
-            // new source metadata, however long that takes.
+            // The view is older than this runner, and an operator may have fixed the cause since. So the runner waits
+            // for new source metadata, however long that takes.
             doubting.add(runner);
             queue.then(settings.answer().get(), (answered, problem) -> {
                 if (doubting.remove(runner)) {
@@ -111,7 +111,7 @@ public final class MirrorCopies implements AutoCloseable {
         return runner;
     }
 
-    /** Stops a copy: completes when no append of it is under way. */
+    /** Stops replicating a partition; completes when none of its appends is in flight. */
     public CompletableFuture<Void> stop(CopyRunner runner) {
         runners.remove(runner);
         highWatermarks.remove(runner);
@@ -152,12 +152,12 @@ public final class MirrorCopies implements AutoCloseable {
         return status.blocker() != null && doubting.contains(runner) ? new SourceStatus(null, null) : status;
     }
 
-    /** Wall clock of the source's last answer, -1 while it answers. */
+    /** The wall-clock time of the source's last response; -1 while the source is reachable. */
     public long sourceAwaySinceMs() {
         return settings.awaySinceMs().getAsLong();
     }
 
-    /** Returns how long a source that works may say nothing of a partition without new records, in milliseconds. */
+    /** Returns how long a healthy source may omit a partition without new records, in milliseconds. */
     public long quietMs() {
         return settings.fetchOptions().maxWaitMs() + unchangedEvery().toMillis() + QUIET_MS;
     }
@@ -205,7 +205,7 @@ public final class MirrorCopies implements AutoCloseable {
         return bytes > settings.partitionMaxBytes();
     }
 
-    /** Appends what was fetched; where the source has no topic ids, once it is proved to follow what is here. */
+    /** Appends fetched data. If the source has no topic ids, first validates that the data continues the local log. */
     void append(CopyRunner runner, CopyEffect.Append append, FetchedPartition data, int batches) {
         ContinuityChecks.Data fetched = new ContinuityChecks.Data(append, data, batches);
         BatchHeader ours = hasIds(runner) ? null : runner.last();
@@ -220,7 +220,7 @@ public final class MirrorCopies implements AutoCloseable {
         return !runner.sourceId().equals(Uuid.ZERO_UUID);
     }
 
-    /** Appends data that follows what is here. */
+    /** Appends data that continues the local log. */
     void send(CopyRunner runner, ContinuityChecks.Data fetched) {
         FetchedPartition data = fetched.fetched();
         int bytes = data.records().readableBytes();
@@ -368,7 +368,7 @@ public final class MirrorCopies implements AutoCloseable {
                 new FetchTarget(position, listener, isFarBehind(behind), behind == 0, runner.allowance()));
     }
 
-    /** Returns how much a fetch may bring: under a limit so little that no partition takes the turns of others for long. */
+    /** Returns the maximum size of a fetch. Under a rate limit it is small enough that no partition delays the others for long. */
     private int fetchBytes(long behind, Allowance allowance) {
         long limit = settings.pace().smallest(allowance);
         int most = settings.partitionMaxBytes();
@@ -376,7 +376,7 @@ public final class MirrorCopies implements AutoCloseable {
         return limit == 0 ? most : (int) Math.min(most, Math.max(LEAST_BYTES, share));
     }
 
-    /** Fetches from a broker; replaces what was fetched of the partition before. */
+    /** Fetches from a broker, replacing the partition's previous fetch. */
     void fetch(CopyRunner runner, SourceLeader from, FetchTarget target) {
         BrokerFetcher fetcher = fetchers.computeIfAbsent(
                 from.brokerId(),
@@ -414,7 +414,7 @@ public final class MirrorCopies implements AutoCloseable {
                 runner.target().topic(), runner.target().partition().partition());
     }
 
-    /** Ends fetches; what is being appended completes or fails with the bridge client, and is not counted any more. */
+    /** Ends all fetches. Appends in flight complete or fail with the bridge client, and are no longer counted. */
     @Override
     public void close() {
         closed = true;
@@ -424,7 +424,7 @@ public final class MirrorCopies implements AutoCloseable {
         fetching.clear();
         proofs.close();
         for (CopyRunner runner : runners) {
-            // Nobody waits: the daemon, or the mirror, ends.
+            // The result is not awaited: the daemon or the mirror is shutting down.
             CompletableFuture<Void> unused = runner.stop();
         }
         runners.forEach(highWatermarks::remove);
@@ -432,7 +432,7 @@ public final class MirrorCopies implements AutoCloseable {
         doubting.clear();
     }
 
-    /** Under which id a partition is fetched, and where. */
+    /** The fetcher of a partition, and the id under which it is fetched. */
     private record Fetching(BrokerFetcher fetcher, TopicIdPartition partition) {}
 
     private record Listener(CopyRunner runner, long attempt, CopyMeter meter, ContentChecks checks)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.replication;
 
-/** Operations of the bridge that a copy uses. */
+/** The bridge operations that replication uses. */
 public enum Operation {
     BEGIN,
     APPEND,

@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Progress of a copy.
+ * The replication progress of a partition.
  *
- * @param log the local log, its end including what is being appended
+ * @param log the local log; its end includes appends in flight
  * @param ahead chunks appended, or being appended, above the high watermark, oldest first
  * @param appendsInFlight of this attempt
- * @param fetching a fetch is under way or wanted
- * @param sourceHighWatermark -1 until the first answer
- * @param sourceLogStart -1 until the first answer
- * @param logStartPending a SET_LOG_START is under way
+ * @param fetching a fetch is in flight or wanted
+ * @param sourceHighWatermark -1 until the first response
+ * @param sourceLogStart -1 until the first response
+ * @param logStartPending a SET_LOG_START is in flight
  * @param mayStartAt how far the log start may follow that of the source
  */
 public record Progress(
@@ -26,7 +26,7 @@ public record Progress(
         boolean logStartPending,
         long mayStartAt) {
 
-    /** Chunks kept at most: neighbours are merged beyond, so that small appends do not grow the list. */
+    /** The maximum number of chunks. Beyond it, neighbours are merged, so that small appends do not grow the list. */
     private static final int MAX_CHUNKS = 64;
 
     /** Bytes up to an offset. */
@@ -71,7 +71,7 @@ public record Progress(
         return new CopyReport.Progressed(log.end(), log.end() >= sourceHighWatermark);
     }
 
-    /** Returns whether an answer without records, from a source that is like this, changes nothing here. */
+    /** Returns whether a response without records and with these source offsets leaves the progress unchanged. */
     boolean isNoNews(long highWatermark, long logStart) {
         return fetching && highWatermark == sourceHighWatermark && logStart == sourceLogStart && !logStartBehind();
     }

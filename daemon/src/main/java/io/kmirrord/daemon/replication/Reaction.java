@@ -5,28 +5,30 @@ import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.protocol.ErrorCategory;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Reactions of a copy to errors: the tables of the bridge's and of Kafka's codes. Pure. */
+/** Replication's reactions to errors, mapped from the bridge's and Kafka's error codes. Pure. */
 public enum Reaction {
-    /** Begin again after a back-off that doubles, for ever. */
+    /** Restarts after an exponential back-off, indefinitely. */
     WAIT,
-    /** The same, and ask for source metadata at once. */
+    /** Like WAIT, and requests source metadata immediately. */
     REFRESH,
     /**
-     * The same with metadata, but reported after {@link Limits#doubtfulAttempts} in a row: it may be corruption, or a right that
-     * is gone, and nobody looks for that where everything seems to be mirrored.
+     * Like REFRESH, but reported after {@link Limits#doubtfulAttempts} consecutive failures: the cause may be corruption or a revoked
+     * permission, which would go unnoticed while the mirror looks healthy.
      */
     DOUBT,
-    /** Begin again: at once the first time, then as WAIT. */
+    /** Restarts immediately the first time, then like WAIT. */
     AGAIN,
-    /** Ask the source where its log starts and ends: never a reason to empty a copy (hazards.md#source-data-loss). */
+    /**
+     * Requests the source's log start and end offsets. This is never a reason to empty a mirror partition (hazards.md#source-data-loss).
+     */
     OFFSETS,
-    /** Reported: repeating cannot help. */
+    /** Reports the error, which is not retriable. */
     FAIL;
 
-    /** For a refusal of the bridge. */
+    /** Returns the reaction to a rejection by the bridge. */
     public static Reaction to(ErrorCode code) {
         if (code == ErrorCode.FOREIGN_WRITE) {
-            // Our source epoch may be a poll older than what the former leader's daemon copied.
+            // The known source epoch may be one poll older than the batches that the former leader's daemon replicated.
             return DOUBT;
         }
         if (code == ErrorCode.CORRUPT) {
@@ -40,7 +42,7 @@ public enum Reaction {
         };
     }
 
-    /** For a code of the source; {@link Errors#NONE} is a source that could not be reached. */
+    /** Returns the reaction to an error of the source; {@link Errors#NONE} means that the source was unreachable. */
     public static Reaction to(Errors error) {
         return switch (error) {
             case NONE -> REFRESH;

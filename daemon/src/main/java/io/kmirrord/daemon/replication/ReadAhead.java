@@ -12,14 +12,14 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads of one partition ahead of its copy. Kafka answers a fetch at any offset with the batches from there on, so the next read need not
- * wait for the end of the last one: it begins where that one will end by the sizes seen so far. Where reads overlap, the copy takes each
- * batch once; where one fell short of the next, what is missing is read too. The copy gets what a fetch at its offset would have brought:
- * all reads are answered by the same leader in the same epoch, whose log only grows. Confined to the shard's queue.
+ * The read-ahead fetches of one partition. Kafka serves a fetch at any offset, so the next read need not wait for the previous one: it
+ * starts at that read's end offset, as estimated from the sizes seen so far. If reads overlap, each batch is used once; if a read ends
+ * before the next starts, the missing range is read too. Replication receives the same data as from a fetch at its own offset, because all
+ * reads are served by the same leader in the same epoch, whose log only grows. Confined to the shard's queue.
  */
 final class ReadAhead implements AutoCloseable {
     private final FetchPosition begin;
-    /** By offset. */
+    /** Sorted by offset. */
     private final List<Read> reads = new ArrayList<>();
 
     private long position;
@@ -50,7 +50,7 @@ final class ReadAhead implements AutoCloseable {
                     : batches.get(batches.size() - 1).nextOffset();
         }
 
-        /** All batches from here to the end are in the answer. */
+        /** The response contains all batches from this offset to its end. */
         private long start() {
             return answer == null
                     ? position.fetchOffset()
@@ -65,7 +65,7 @@ final class ReadAhead implements AutoCloseable {
     }
 
     /**
-     * Begins after an answer that an ordinary fetch got.
+     * Starts after the response to an ordinary fetch.
      *
      * @param answer with records
      */
@@ -76,12 +76,14 @@ final class ReadAhead implements AutoCloseable {
         learn(answer, batches);
     }
 
-    /** Returns whether an answer holds batches that one can go on from; an ordinary fetch reports what is wrong with others. */
+    /**
+     * Returns whether a response has batches from which reading can continue. An ordinary fetch reports the problem of any other response.
+     */
     static boolean sound(FetchedPartition answer) {
         return !batches(answer).isEmpty();
     }
 
-    /** Returns the batches of an answer that is {@link #sound}, none of another. */
+    /** Returns the batches of a response that is {@link #sound}, otherwise none. */
     private static List<BatchHeader> batches(FetchedPartition answer) {
         if (answer.error() != Errors.NONE
                 || answer.divergingEpoch() != null
@@ -113,22 +115,22 @@ final class ReadAhead implements AutoCloseable {
         return (int) bytesPerBatch;
     }
 
-    /** Bytes that the copy still has to get, by the sizes seen so far. */
+    /** The bytes left to replicate, estimated from the sizes seen so far. */
     double bytesLeft() {
         return Math.max(0, sourceEnd - position) * bytesPerOffset;
     }
 
-    /** Returns whether the copy goes on where it got data last, at the same leader. */
+    /** Returns whether replication continues at the end of the last delivered data, with the same leader. */
     boolean continuesAt(FetchPosition wanted) {
         return wanted.fetchOffset() == position && wanted.currentLeaderEpoch() == begin.currentLeaderEpoch();
     }
 
-    /** Returns whether no read brings what follows the position of the copy. */
+    /** Returns whether no read covers the data at the replication position. */
     boolean blocked() {
         return reads.stream().noneMatch(read -> read.start() <= position && read.end() > position);
     }
 
-    /** Returns whether what follows the position of the copy has arrived. */
+    /** Returns whether the data at the replication position has arrived. */
     boolean ready() {
         return reads.stream()
                 .anyMatch(read -> read.answer != null && read.start() <= position && read.end() > position);
@@ -138,19 +140,19 @@ final class ReadAhead implements AutoCloseable {
         return reads.size();
     }
 
-    /** Returns how many reads have no answer yet. */
+    /** Returns the number of reads in flight. */
     int underWay() {
         return reads() - unused();
     }
 
-    /** Returns how many answers wait for the copy. */
+    /** Returns the number of responses that are waiting to be consumed. */
     int unused() {
         return (int) reads.stream().filter(read -> read.answer != null).count();
     }
 
     /**
-     * Begins the next read: of what is missing where one fell short of the next, else after the last. If the copy was {@link #blocked},
-     * it is not any more.
+     * Starts the next read: of a missing range between two reads, otherwise after the last read. Replication is then no longer
+     * {@link #blocked}.
      *
      * @param maxBytes of one read
      * @return null if there is nothing to read
@@ -165,7 +167,7 @@ final class ReadAhead implements AutoCloseable {
                 continue;
             }
             if (known && read.start() > at) {
-                // The first batch comes whole, however little is missing.
+                // The first batch is returned whole, however little is missing.
                 double missing = Math.max(bytesPerBatch, (read.start() - at) * bytesPerOffset);
                 return insert(i, at, (int) Math.min(missing, maxBytes), read.start());
             }
@@ -175,8 +177,8 @@ final class ReadAhead implements AutoCloseable {
         if (at >= sourceEnd) {
             return null;
         }
-        // Half a batch before the offset is read again, the last one is cut off, and sizes differ a little. One comes
-        // whole in any case.
+        // Half a batch before the offset is read again, the last batch is incomplete, and sizes vary a little. One
+        // batch is always returned whole.
         double offsets = Math.max(bytesPerBatch, maxBytes - 1.5 * bytesPerBatch) / bytesPerOffset;
         return insert(reads.size(), at, maxBytes, at + Math.max(1, (long) offsets));
     }
@@ -189,12 +191,12 @@ final class ReadAhead implements AutoCloseable {
         return read;
     }
 
-    /** Takes back a read that was not sent, or brought nothing. */
+    /** Removes a read that was not sent or returned no data. */
     void remove(Read read) {
         reads.remove(read);
     }
 
-    /** Takes an answer over; returns false, and leaves it to the caller, if it is not {@link #sound}. */
+    /** Takes ownership of a response. If it is not {@link #sound}, returns false and the caller keeps it. */
     boolean arrived(Read read, FetchedPartition answer) {
         List<BatchHeader> batches = batches(answer);
         if (batches.isEmpty()) {
@@ -206,7 +208,7 @@ final class ReadAhead implements AutoCloseable {
         return true;
     }
 
-    /** Gives back answers that the copy has passed. */
+    /** Releases the responses that replication has passed. */
     void dropPassed() {
         reads.removeIf(read -> {
             boolean passed = read.answer != null && read.end() <= position;
@@ -218,9 +220,9 @@ final class ReadAhead implements AutoCloseable {
     }
 
     /**
-     * Returns what follows the position of the copy, if it has arrived.
+     * Returns the data at the replication position, if it has arrived.
      *
-     * @param wanted where {@link #continuesAt} holds; its maxBytes are the bound, but the first batch comes whole
+     * @param wanted a position for which {@link #continuesAt} holds; its maxBytes is the limit, but the first batch is returned whole
      */
     @Nullable
     FetchedPartition take(FetchPosition wanted) {
@@ -251,7 +253,7 @@ final class ReadAhead implements AutoCloseable {
         return answer.part(wanted, from, last.position() + last.sizeInBytes() - from, sourceEnd, sourceStart);
     }
 
-    /** Gives back what has arrived; what is under way is the caller's. */
+    /** Releases the responses that have arrived; the caller is responsible for reads in flight. */
     @Override
     public void close() {
         reads.forEach(Read::close);

@@ -25,18 +25,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads ahead from one source broker for copies that are far behind, which would otherwise wait a round trip for each answer. Only spare
- * memory is used. Whatever goes wrong ends in an ordinary fetch, which reports it, and in a pause: the source may limit connections or bytes,
- * and a copy must not be slower than with ordinary fetches alone. Confined to the shard's queue.
+ * Reads ahead from one source broker for partitions with a large lag, which would otherwise wait a round trip for each response. Only spare
+ * memory is used. Any problem leads to an ordinary fetch, which reports it, and to a pause: the source may limit connections or bytes, and
+ * replication must not be slower than with ordinary fetches alone. Confined to the shard's queue.
  */
 final class ReadAheads implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReadAheads.class);
-    /** A copy that stands still needs no memory. */
+    /** A stalled partition releases its memory after this time. */
     private static final long PATIENCE_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /** After anything unexpected. */
+    /** The pause after anything unexpected. */
     private static final long PAUSE_NANOS = LongTimers.of(Duration.ofMinutes(5)).toNanos();
-    /** The line is measured anew that often, by ordinary fetches, which have it for themselves meanwhile. */
+    /** The interval at which the link is measured again, by ordinary fetches that have exclusive use of it meanwhile. */
     private static final long RENEWED_NANOS =
             LongTimers.of(Duration.ofMinutes(5)).toNanos();
 
@@ -52,23 +52,23 @@ final class ReadAheads implements AutoCloseable {
     private ReadWindow window = ReadWindow.START;
     private @Nullable ParallelFetches fetches;
     private long usedNanos = System.nanoTime();
-    /** Nothing is sent before. */
+    /** No read is sent before this time. */
     private long pausedUntilNanos = System.nanoTime();
-    /** Reads under way whose copy does not want them any more. */
+    /** Reads in flight that their partition no longer needs. */
     private int abandoned;
 
     private static final class Entry {
         private final TopicIdPartition partition;
         private final ReadAhead ahead;
         private final Allowance allowance;
-        /** Size of the copy's latest fetch. It follows the limits, and is small for the first fetch under a limit. */
+        /** Size of the partition's latest fetch. It follows the limits, and is small for the first fetch under a limit. */
         private int leastBytes;
 
         private long usedNanos = System.nanoTime();
         private @Nullable FetchTarget waiting;
-        /** Waits for its turn: limits hold the next read back. */
+        /** Whether rate limits are delaying the next read. */
         private boolean held;
-        /** Counted for its turn; above 0 only while that lasts. */
+        /** The bytes counted against rate limits for the admitted read; above 0 only during its turn. */
         private int counted;
 
         private Entry(FetchedPartition answer, Allowance allowance) {
@@ -80,11 +80,11 @@ final class ReadAheads implements AutoCloseable {
     }
 
     /**
-     * Makes it; nothing is connected before the first read.
+     * Creates an instance; no connection is opened before the first read.
      *
-     * @param maxBytes of one answer
-     * @param pace whose turns the reads await
-     * @param ordinary fetches what cannot be read ahead
+     * @param maxBytes of one response
+     * @param pace admits the reads
+     * @param ordinary fetches the data that cannot be read ahead
      * @param onResponse called before the data of a response is used; may stop partitions
      */
     ReadAheads(
@@ -102,7 +102,7 @@ final class ReadAheads implements AutoCloseable {
         this.ordinary = ordinary;
     }
 
-    /** Takes up how long an answer with data took. */
+    /** Records the timing of a response with data. */
     void measured(FetchResult result) {
         if (!paused()) {
             window = window.measured(result.timing(), result.sizeInBytes());
@@ -113,7 +113,7 @@ final class ReadAheads implements AutoCloseable {
         return System.nanoTime() - pausedUntilNanos < 0;
     }
 
-    /** Sends no reads for a while. Copies use what is under way, and go on with ordinary fetches. */
+    /** Sends no reads for a while. Partitions use the reads in flight, and continue with ordinary fetches. */
     private void pause(long nanos, ReadWindow next) {
         pausedUntilNanos = System.nanoTime() + nanos;
         window = next;
@@ -126,9 +126,9 @@ final class ReadAheads implements AutoCloseable {
         }
     }
 
-    /** Takes up an answer to an ordinary fetch, before its listener: decides whether to read ahead from its end on. */
+    /** Inspects the response to an ordinary fetch, before its listener does, and decides whether to read ahead from its end. */
     void answered(FetchedPartition answer, Allowance allowance) {
-        // Without topic ids each answer is proved to follow the one before, which takes a fetch between the two.
+        // Without topic ids, each response is validated against the previous one, which takes a fetch between the two.
         if (paused()
                 || !window.admits(entries.size())
                 || answer.position().partition().topicId().equals(Uuid.ZERO_UUID)
@@ -142,7 +142,7 @@ final class ReadAheads implements AutoCloseable {
         }
     }
 
-    /** Takes a fetch over; returns false if it is to be an ordinary one. */
+    /** Takes over a fetch; returns false if it must be an ordinary fetch. */
     boolean take(FetchTarget target) {
         Entry entry = entries.get(target.position().partition());
         if (entry == null) {
@@ -154,7 +154,7 @@ final class ReadAheads implements AutoCloseable {
             entry.ahead.dropPassed();
             pump();
             if (entry.held || !entry.ahead.blocked()) {
-                // Not within the call: the copy is not ready for an answer yet.
+                // Posted, because the runner is not ready for a response yet.
                 queue.post(() -> deliver(entry));
                 return true;
             }
@@ -163,7 +163,7 @@ final class ReadAheads implements AutoCloseable {
         return false;
     }
 
-    /** Reads a partition no more. Unknown ones are ignored. */
+    /** Stops reading a partition. Unknown partitions are ignored. */
     void stop(TopicIdPartition partition) {
         Entry entry = entries.remove(partition);
         if (entry != null) {
@@ -173,17 +173,17 @@ final class ReadAheads implements AutoCloseable {
         }
     }
 
-    /** Partitions whose copy waits for data from here. */
+    /** The number of partitions that are waiting for read-ahead data. */
     int waiting() {
         return (int)
                 entries.values().stream().filter(entry -> entry.waiting != null).count();
     }
 
-    /** Gives back memory of copies that stand still, and measures the line anew now and then; to be called again and again. */
+    /** Releases the memory of stalled partitions, and occasionally measures the link again. Must be called periodically. */
     void expire() {
         long now = System.nanoTime();
         for (Entry entry : List.copyOf(entries.values())) {
-            // A copy that waits gets an answer or, after the timeout of its request, a failure.
+            // A waiting partition gets a response or, after the request timeout, a failure.
             if (entry.waiting == null && now - entry.usedNanos > PATIENCE_NANOS) {
                 stop(entry.partition);
             }
@@ -210,7 +210,7 @@ final class ReadAheads implements AutoCloseable {
         }
     }
 
-    /** Sends reads as far as window and memory allow, for partitions with the fewest first. */
+    /** Sends as many reads as the window and memory allow, starting with the partitions that have the fewest. */
     private void pump() {
         while (sendNext()) {
             usedNanos = System.nanoTime();
@@ -226,7 +226,7 @@ final class ReadAheads implements AutoCloseable {
     private boolean worthwhile(Entry entry) {
         int bytes = readBytes(entry);
         long limit = pace.smallest(entry.allowance);
-        // One read must not take the turns of others for long.
+        // One read must not delay the others for long.
         return window.worthwhile(entry.ahead.batchBytes(), bytes) && (limit == 0 || bytes < limit / 2);
     }
 
@@ -241,7 +241,7 @@ final class ReadAheads implements AutoCloseable {
         List<Entry> allowed = entries.values().stream()
                 .filter(this::worthwhile)
                 .filter(entry -> window.allows(entry.ahead.reads(), all, entries.size())
-                        // However many there are: the others are of no use without it.
+                        // Regardless of the number of reads: the others are useless without this one.
                         || (entry.ahead.reads() > 0 && entry.ahead.blocked()))
                 .sorted(Comparator.comparingInt(entry -> entry.ahead.reads()))
                 .toList();
@@ -338,12 +338,12 @@ final class ReadAheads implements AutoCloseable {
         window = window.arrived(result.timing(), result.sizeInBytes(), copyWaits, unused);
     }
 
-    /** Closes an answer and says what is wrong with it. */
+    /** Closes a response and describes its problem. */
     private static String unusable(@Nullable FetchResult result) {
         if (result == null) {
             return "no answer";
         }
-        // A broker answers so when a client is over its quota.
+        // A broker responds like this when a client exceeds its quota.
         String what = result.partitions().isEmpty()
                 ? "an answer without partitions, as over a quota"
                 : "an answer without usable data, " + result.partitions().get(0).error();

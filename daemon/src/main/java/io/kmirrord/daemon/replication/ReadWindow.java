@@ -4,17 +4,17 @@ package io.kmirrord.daemon.replication;
 import io.kmirrord.protocol.FetchTiming;
 
 /**
- * Size and number of the reads ahead of copies from one source broker. They follow what is measured: the round trip, how fast one
- * connection delivers, and whether copies wait for data. The number doubles with each round trip while they wait, as the window of a
- * starting TCP connection does, until the line is full: answers begin late, or take much longer than one alone. Pure and immutable.
+ * The size and number of the read-ahead fetches from one source broker. They adapt to the measured round trip, the throughput of one
+ * connection, and whether partitions wait for data. The number doubles with each round trip while they wait, as in TCP slow start, until
+ * the link is saturated: responses start late, or take much longer than a single one. Pure and immutable.
  *
- * @param answers measured so far, at most {@link #ENOUGH_ANSWERS}
- * @param roundTripNanos shortest time to the first byte of an answer
- * @param bytesPerSecond of one connection from the first to the last byte of an answer, on average
- * @param bestPerSecond most bytes per second that one answer had, where a transfer counts as a round trip at least: buffers on the way
+ * @param answers responses measured so far, at most {@link #ENOUGH_ANSWERS}
+ * @param roundTripNanos shortest time to the first byte of a response
+ * @param bytesPerSecond of one connection from the first to the last byte of a response, on average
+ * @param bestPerSecond highest throughput of one response, where a transfer counts as at least one round trip, because network buffers
  *     deliver in bursts
- * @param reads that may run, or wait for their copy, at once
- * @param most that {@code reads} may become
+ * @param reads that may be in flight or waiting to be consumed at the same time
+ * @param most the upper limit of {@code reads}
  */
 record ReadWindow(
         int answers, double roundTripNanos, double bytesPerSecond, double bestPerSecond, int reads, int most) {
@@ -23,16 +23,16 @@ record ReadWindow(
     private static final int MOST_READS = 64;
     static final ReadWindow START = begin(FIRST_READS, MOST_READS);
 
-    /** If a read alone takes longer, a copy hardly waits either: the line is thin. */
+    /** If a single read takes longer, the link has low bandwidth, and replication hardly waits for round trips. */
     private static final int MOST_ROUND_TRIPS = 16;
 
     private static final int ENOUGH_ANSWERS = 2;
     private static final double NEWEST = 0.25;
-    /** A busy broker answers that late without any queue. */
+    /** A busy broker responds this late even without queueing. */
     private static final double BUSY_NANOS = 20e6;
-    /** An answer that takes so many times longer than one alone shares a full line with others. */
+    /** A response that takes this many times longer than a single one shares a saturated link with others. */
     private static final int FULL = 4;
-    /** Smaller answers come in one burst, and say nothing of the rate. */
+    /** Smaller responses arrive in one burst, and do not indicate the throughput. */
     private static final int BYTES_FOR_RATE = 256 << 10;
 
     private static final int MOST_BYTES = 8 << 20;
@@ -42,14 +42,14 @@ record ReadWindow(
     /** A transfer of this duration costs much more CPU time than its request. */
     private static final double EFFICIENT_NANOS = 8e6;
 
-    /** Room for the headers of a response, so that answers fill the buffers of the pool. */
+    /** Room for the headers of a response, so that responses fill the buffers of the pool. */
     private static final int FRAME_BYTES = 8 << 10;
 
     private static ReadWindow begin(int reads, int most) {
         return new ReadWindow(0, 0, 0, 0, Math.min(reads, most), most);
     }
 
-    /** Takes up what an answer with data measured. */
+    /** Records the timing of a response with data. */
     ReadWindow measured(FetchTiming timing, int bytes) {
         double first = timing.firstByteNanos();
         double shortest = answers == 0 ? first : Math.min(first, roundTripNanos);
@@ -64,11 +64,11 @@ record ReadWindow(
     }
 
     /**
-     * Adapts the number to a read that has arrived.
+     * Adapts the number of reads after one has arrived.
      *
-     * @param bytes of the answer
-     * @param copyWaits whether a copy waits for data
-     * @param unused answers that wait for their copy
+     * @param bytes of the response
+     * @param copyWaits whether a partition is waiting for data
+     * @param unused responses that are waiting to be consumed
      */
     ReadWindow arrived(FetchTiming timing, int bytes, boolean copyWaits, int unused) {
         boolean queued = timing.firstByteNanos() > 2 * roundTripNanos + BUSY_NANOS;
@@ -95,12 +95,12 @@ record ReadWindow(
                 most);
     }
 
-    /** Begins anew after something unexpected, with half the reads at most: the source may limit connections or bytes. */
+    /** Starts over after something unexpected, with at most half the reads: the source may limit connections or bytes. */
     ReadWindow failed() {
         return begin(FIRST_READS, Math.max(FEWEST_READS, reads / 2));
     }
 
-    /** Measures the line anew after a time without failures, since routes change. A limit found before is tried again bit by bit. */
+    /** Measures the link again after a period without failures, since routes change. A limit found earlier is probed again gradually. */
     ReadWindow renewed() {
         return begin(reads, Math.min(MOST_READS, most + 1 + most / 4));
     }
@@ -110,18 +110,21 @@ record ReadWindow(
         return answers >= ENOUGH_ANSWERS;
     }
 
-    /** Returns whether one more partition may be read ahead beside so many. With more than that, ordinary fetches fill the line. */
+    /**
+     * Returns whether another partition may be read ahead in addition to the given number. With more partitions, ordinary fetches saturate
+     * the link.
+     */
     boolean admits(int partitions) {
         return known() && partitions < 2 * reads;
     }
 
     /**
-     * Returns how much one read asks for: what a connection delivers in half a round trip, and several batches, since the last one is
-     * mostly cut off.
+     * Returns the size of one read: the bytes that a connection delivers in half a round trip, and several batches, since the last one is
+     * usually incomplete.
      *
      * @param batchBytes usual size of a batch
      * @param least of one partition in any fetch
-     * @param most of one answer
+     * @param most of one response
      */
     int readBytes(int batchBytes, int least, int most) {
         double perRoundTrip = Math.min(USUAL_BYTES, bytesPerSecond * roundTripNanos / 2e9);
@@ -131,8 +134,8 @@ record ReadWindow(
     }
 
     /**
-     * Returns whether a copy gains by reads of a size. Not where they hold few batches: the end of a read is known to a batch or two, and
-     * what is between is transferred twice.
+     * Returns whether replication benefits from reads of a given size. It does not if they hold few batches: the end of a read is only
+     * known to within a batch or two, and the overlap is transferred twice.
      *
      * @param batchBytes usual size of a batch
      * @param readBytes size of a read

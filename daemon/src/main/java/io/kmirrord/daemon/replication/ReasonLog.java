@@ -5,8 +5,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Decides which reasons of a copy's steps are worth a log line: each once while a copy fails again and again, since thousands of
- * partitions do that together when their source is away. Not thread-safe.
+ * Decides which reasons for replication steps are logged. Each is logged once while a partition fails repeatedly, since thousands of
+ * partitions fail together when their source is unreachable. Not thread-safe.
  */
 final class ReasonLog {
     private static final int REMEMBERED = 20;
@@ -17,7 +17,7 @@ final class ReasonLog {
     /**
      * Returns whether a reason is to be logged, and remembers it.
      *
-     * @param failures of the copy in a row
+     * @param failures consecutive failures of the partition
      */
     boolean isNews(String reason, int failures) {
         if (failures == 0 || whileFailing.size() == REMEMBERED) {

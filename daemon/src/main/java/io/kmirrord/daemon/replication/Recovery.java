@@ -31,7 +31,7 @@ final class Recovery {
         return react(Reaction.WAIT, head, new Failure(FailureCode.BRIDGE_UNAVAILABLE, what), random);
     }
 
-    /** For all errors of the source but an offset out of range. */
+    /** Handles all errors of the source except an offset out of range. */
     CopyStep sourceFailed(Head head, CopyEvent.SourceFailed failed, RandomGenerator random) {
         Reaction reaction = Reaction.to(failed.error());
         String what = "source broker " + head.source().brokerId() + ": " + failed.message();
@@ -42,7 +42,7 @@ final class Recovery {
                 random);
     }
 
-    /** Something that may be corruption: tried again, then reported. */
+    /** Handles possible corruption, which is retried and then reported. */
     CopyStep doubt(Head head, FailureCode code, String what, RandomGenerator random) {
         return react(Reaction.DOUBT, head, new Failure(code, what), random);
     }
@@ -60,7 +60,7 @@ final class Recovery {
         return CopyStep.move(new Ended(head.next()), reason, new CopyEffect.StopFetch(), new CopyEffect.Report(report));
     }
 
-    /** Begins again at once; a fetch under way is given up. */
+    /** Restarts immediately, abandoning a fetch in flight. */
     CopyStep beginAgain(Head given, String why) {
         Head head = given.next();
         return CopyStep.move(
@@ -97,7 +97,7 @@ final class Recovery {
             effects.add(new CopyEffect.RefreshSource());
         }
         effects.add(new CopyEffect.Schedule(head.attempt(), delayMs));
-        // Without the delay: the same reason is logged, and reported, once.
+        // The reason omits the delay, so that the same reason is logged and reported only once.
         return new CopyStep(new Waiting(head), effects, "retrying: " + what);
     }
 }

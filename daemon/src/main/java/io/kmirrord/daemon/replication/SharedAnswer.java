@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** An answer that is appended in parts; closed when its owner has released it and all parts are closed. Thread-safe. */
+/** A fetch response that is appended in parts; closed when its owner has released it and all parts are closed. Thread-safe. */
 final class SharedAnswer {
     private final FetchedPartition answer;
     private final ByteBuf records;
@@ -22,14 +22,14 @@ final class SharedAnswer {
         this.records = answer.records();
     }
 
-    /** Returns some of its batches as the answer to another position. Not after the owner released it. */
+    /** Returns some of its batches as the response for another position. Must not be called after the owner has released it. */
     FetchedPartition part(FetchPosition position, int from, int bytes, long highWatermark, long logStart) {
         holders.incrementAndGet();
         ByteBuf batches = records.slice(records.readerIndex() + from, bytes);
         return new Part(this, position, batches, highWatermark, logStart, new AtomicBoolean());
     }
 
-    /** One holder less. */
+    /** Releases one reference. */
     void release() {
         if (holders.decrementAndGet() == 0) {
             answer.close();

@@ -14,8 +14,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the source where its logs end while fetches take long, as on a busy line or under a quota: what a failover would lose must be
- * known then above all. One request at a time, for all partitions that wait. Confined to the shard's queue.
+ * Requests the source's end offsets while fetches are slow, as on a busy link or under a quota, when it matters most to know the loss of a
+ * failover. One request at a time, for all waiting partitions. Confined to the shard's queue.
  */
 final class SourceEnds {
     private static final Duration PATIENCE = Duration.ofSeconds(1);
@@ -53,7 +53,7 @@ final class SourceEnds {
         asking = true;
         queue.then(source.listOffsets(ends), (answers, problem) -> {
             asking = false;
-            // Without an answer the next poll asks again; that the source is away is noticed by the fetches.
+            // Without a response, the next poll retries. The fetches detect an unreachable source.
             if (answers != null) {
                 requested.forEach((partition, who) -> report(who, answers.get(partition)));
             }
@@ -63,7 +63,7 @@ final class SourceEnds {
     private static void report(Requested who, @Nullable ListedOffset end) {
         Progress progress = who.runner().progress();
         if (end != null && end.error() == Errors.NONE && progress != null) {
-            // A fetch may have reported a later end since. An old end must not make the copy count as caught up.
+            // A fetch may have reported a later end since. An old end must not make the partition count as caught up.
             long highWatermark = Math.max(end.offset(), progress.sourceHighWatermark());
             who.runner().handle(new CopyEvent.Fetched(who.attempt(), null, highWatermark, progress.sourceLogStart()));
         }

@@ -17,9 +17,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends the two requests of a copy that are not fetches to the source. Thread-safe; sinks are called on an event loop.
- */
+/** Sends replication's two non-fetch requests to the source. Thread-safe; sinks are called on an event loop. */
 final class SourceQueries {
     private final WireClient source;
 

@@ -6,10 +6,10 @@ import io.kmirrord.statemachine.decision.Failure;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Status of a partition by the source's metadata.
+ * Status of a partition according to the source's metadata.
  *
  * @param source null while the source has, or reports, no leader
- * @param blocker why the topic must not be copied (another topic id, another cluster, ...), or null
+ * @param blocker why the topic must not be replicated (another topic id, another cluster, ...), or null
  */
 public record SourceStatus(
         @Nullable SourceLeader source, @Nullable Failure blocker) {

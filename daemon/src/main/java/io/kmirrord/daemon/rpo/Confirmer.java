@@ -95,7 +95,7 @@ final class Confirmer {
         metadata.keySet().retainAll(current.stream().map(Local::topic).collect(Collectors.toSet()));
         Map<Integer, List<Local>> byLeader = new HashMap<>();
         for (Local one : current) {
-            // Until its leader responds, a partition has used at least the time for which it has been here.
+            // Until its leader responds, a partition has used at least the time for which it has been led locally.
             seen.putIfAbsent(
                     one.name(),
                     new Seen(
@@ -245,7 +245,7 @@ final class Confirmer {
         return Map.copyOf(disproved);
     }
 
-    /** Returns the topics for which every source leader has reported that it has no limit, as after a switch there and back. */
+    /** Returns the topics for which every source leader has reported that it has no limit, as after a switchover and its reversal. */
     Set<String> released() {
         Set<String> topics =
                 seen.keySet().stream().map(TopicPartition::topic).collect(Collectors.toCollection(TreeSet::new));

@@ -56,7 +56,7 @@ public final class RpoDestination implements StateTopic.Listener, AutoCloseable 
     private static final Logger LOG = LoggerFactory.getLogger(RpoDestination.class);
     private static final Duration EVERY = Duration.ofMillis(250);
 
-    /** Without limits. The record of a new one triggers a round. */
+    /** The interval while there are no limits. The record of a new limit triggers a round. */
     private static final Duration IDLE = Duration.ofSeconds(30);
 
     /** Commits within this time share a request, which bounds the rate of requests to a source broker. */
@@ -64,7 +64,7 @@ public final class RpoDestination implements StateTopic.Listener, AutoCloseable 
 
     private static final long PROFILES_MS = 5_000;
 
-    /** Between failed logins while the source rejects writes. The usual minutes would prolong the outage. */
+    /** The delay between failed authentication attempts while the source rejects writes. The usual minutes would prolong the outage. */
     private static final Duration LOGIN_RETRY = Duration.ofSeconds(5);
 
     private record Wanted(RecordValue.Mirror definition, Map<String, RpoLimit> limits) {}

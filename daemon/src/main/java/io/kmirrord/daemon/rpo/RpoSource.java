@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 public final class RpoSource {
     private static final Duration EVERY = Duration.ofSeconds(1);
 
-    /** Without limits. The request that sets one triggers a check. */
+    /** The interval while there are no limits. The request that sets one triggers a check. */
     private static final Duration IDLE = Duration.ofSeconds(30);
 
     private final RpoParts parts;

@@ -43,7 +43,7 @@ final class Witness {
         seen.put(partition, new Seen(limit, last.enforcedMs(), met ? OptionalLong.of(sentMs) : last.metMs()));
     }
 
-    /** Forgets everything about other attempts than the recorded ones. */
+    /** Discards the data of all attempts except the recorded ones. */
     void retain(Map<String, RpoLimit> recorded) {
         seen.entrySet().removeIf(one -> {
             RpoLimit limit = recorded.get(one.getKey().topic());

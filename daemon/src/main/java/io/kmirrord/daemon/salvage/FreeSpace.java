@@ -8,7 +8,7 @@ import java.nio.file.Path;
 /** Free space of a disk. Thread-safe. */
 @FunctionalInterface
 public interface FreeSpace {
-    /** That of the file store which a folder lies on. */
+    /** The free space of the file store that contains a folder. */
     FreeSpace OF_FILE_STORE = folder -> Files.getFileStore(folder).getUsableSpace();
 
     /**

@@ -20,7 +20,7 @@ final class InventoryPlan {
      * Contents of the state topic.
      *
      * @param salvages of all nodes
-     * @param prunes asked of this node
+     * @param prunes requested from this node
      */
     record Seen(
             Map<RecordKey.Salvage, RecordValue.Salvage> salvages,
@@ -31,10 +31,11 @@ final class InventoryPlan {
     }
 
     /**
-     * Announces what the topic lacks or places elsewhere, and tombstones what this node announced and has no more.
+     * Announces salvages that the topic lacks or lists at another location, and tombstones those that this node announced but no longer
+     * has.
      *
-     * @param salvages what the topic says
-     * @param present manifests on the disk, read after that
+     * @param salvages as listed in the topic
+     * @param present manifests on the disk, read after the topic
      */
     static List<StateRecord> announcements(
             Map<RecordKey.Salvage, RecordValue.Salvage> salvages, List<SalvageManifest> present, int nodeId) {

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds files that a crash left while a salvage was being written or deleted. All of it is marked by a draft, {@code
- * <name>.<node id>.tmp}: of data that is being written, or of the manifest beside data that has no manifest yet, or no
- * more. Drafts of other nodes are not touched. Stateless; thread-safe; blocks.
+ * Finds files that a crash left while a salvage was being written or deleted. Each is marked by a draft, {@code <name>.<node id>.tmp}:
+ * either of data that is being written, or of the manifest for data whose manifest is not yet written or already deleted. Drafts of other
+ * nodes are not touched. Stateless; thread-safe; blocks.
  */
 final class OrphanFiles {
     private static final Logger LOG = LoggerFactory.getLogger(OrphanFiles.class);
@@ -22,7 +22,7 @@ final class OrphanFiles {
     private final String suffix;
     private final Predicate<Path> inUse;
 
-    /** @param inUse whether a file of data is being written */
+    /** @param inUse whether a data file is being written */
     OrphanFiles(int nodeId, Predicate<Path> inUse) {
         this.suffix = "." + nodeId + ".tmp";
         this.inUse = inUse;
@@ -43,7 +43,7 @@ final class OrphanFiles {
         }
     }
 
-    /** Removes leftovers of one salvage, by the name of its data. */
+    /** Removes the leftovers of one salvage, given the name of its data file. */
     void removeBeside(Path file) throws IOException {
         removeIfLeft(draftOf(file));
         removeIfLeft(draftOf(SalvageStore.manifestOf(file)));

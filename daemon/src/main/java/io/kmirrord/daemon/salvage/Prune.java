@@ -17,20 +17,20 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes the salvages that an operator has selected. Idempotent: one that is not there is deleted. Blocks. */
+/** Deletes the salvages that an operator has selected. Idempotent: a missing salvage counts as deleted. Blocks. */
 final class Prune {
     private static final Logger LOG = LoggerFactory.getLogger(Prune.class);
 
     private final SalvageStore store;
     private final Map<RecordKey.Salvage, SalvageManifest> present = new HashMap<>();
 
-    /** @param present what lies on the disk; nothing else is ever deleted, whatever is requested */
+    /** @param present the salvages on the disk; nothing else is ever deleted, whatever is requested */
     Prune(SalvageStore store, List<SalvageManifest> present) {
         this.store = store;
         present.forEach(manifest -> this.present.put(manifest.key(), manifest));
     }
 
-    /** Deletes, and returns the record of what came of it. */
+    /** Deletes the salvages, and returns the outcome record. */
     StateRecord serve(RecordKey.Request key, DaemonRequest.SalvagePruneRequest request) {
         Map<String, String> problems = new TreeMap<>();
         long bytes = 0;

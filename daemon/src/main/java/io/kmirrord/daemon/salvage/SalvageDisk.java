@@ -7,13 +7,13 @@ import java.nio.file.Path;
 
 /** Checks the folder of the salvages. Thread-safe; blocks. */
 record SalvageDisk(Path dir, FreeSpace space) {
-    /** Left free whatever is saved: others live on the disk, and for some of them a full one is the end. */
+    /** Always left free: other processes share the disk, and a full disk is fatal for some of them. */
     static final long RESERVE_BYTES = 256L << 20;
 
-    /** Every log directory of a broker has it. */
+    /** Every log directory of a broker contains this file. */
     private static final String LOG_DIR_MARK = "meta.properties";
 
-    /** An unknown folder in a log directory ends the next start of the broker. */
+    /** An unknown folder in a log directory makes the broker's next startup fail. */
     void refuseLogDir() throws SalvageException {
         for (Path above = dir; above != null; above = above.getParent()) {
             if (Files.exists(above.resolve(LOG_DIR_MARK))) {
@@ -25,9 +25,9 @@ record SalvageDisk(Path dir, FreeSpace space) {
     }
 
     /**
-     * Requires that so much fits, and the reserve beside it.
+     * Requires free space for the given bytes plus the reserve.
      *
-     * @throws SalvageException with what is free and what is needed
+     * @throws SalvageException with the free and the required space
      */
     void require(long bytes) throws IOException {
         long free = space.usableBytes(dir);

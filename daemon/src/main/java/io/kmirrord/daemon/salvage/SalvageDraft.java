@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A salvage that is being written. It counts once it is sealed; closed before that, nothing of it stays. For one thread
- * at a time.
+ * A salvage that is being written. It becomes valid when it is sealed; if it is closed before that, it is removed. For one thread at a
+ * time.
  */
 public final class SalvageDraft implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SalvageDraft.class);
@@ -48,12 +48,12 @@ public final class SalvageDraft implements AutoCloseable {
     }
 
     /**
-     * Writes whole batches behind those before. Blocks.
+     * Appends whole batches. Blocks.
      *
      * @param content from position to limit; neither is moved
      * @param batchCount in it
      * @param recordCount by which it changes {@link #records}; negative if it shows that a stop wrote earlier markers
-     * @throws IOException if the disk takes no more of it; the draft is to be closed then
+     * @throws IOException if the disk accepts no more data; the draft must then be closed
      */
     public void append(ByteBuffer content, int batchCount, long recordCount) throws IOException {
         disk.require(content.remaining());
@@ -64,7 +64,7 @@ public final class SalvageDraft implements AutoCloseable {
         records += recordCount;
     }
 
-    /** Hands what was written to another truncation of the same records, which names the salvage. Blocks. */
+    /** Reassigns the written data to another truncation of the same records, which names the salvage. Blocks. */
     public void assign(SalvageSubject truncation) throws IOException {
         Path before = file;
         file = store.claim(truncation);
@@ -76,13 +76,13 @@ public final class SalvageDraft implements AutoCloseable {
         }
     }
 
-    /** Throws {@link SalvageException} unless so many bytes are free beside the reserve. Blocks. */
+    /** Throws {@link SalvageException} unless this many bytes are free in addition to the reserve. Blocks. */
     public void requireFree(long needed) throws IOException {
         disk.require(needed);
     }
 
     /**
-     * Makes it a salvage: data first, the manifest last, each on the disk before the next step. Blocks.
+     * Completes the salvage: the data first, the manifest last, each flushed to disk before the next step. Blocks.
      *
      * @param endOffset offset after the last that was written
      * @return its manifest
@@ -95,7 +95,7 @@ public final class SalvageDraft implements AutoCloseable {
         Path draft = store.draftOf(manifestFile);
         Durable.write(draft, manifest.text());
         Durable.rename(store.draftOf(file), file);
-        // Between the two the draft of the manifest marks the data as not whole.
+        // Between the two steps, the draft of the manifest marks the data as incomplete.
         Durable.rename(draft, manifestFile);
         return manifest;
     }
@@ -124,7 +124,7 @@ public final class SalvageDraft implements AutoCloseable {
                         store.nowMs()));
     }
 
-    /** Removes what was written unless it was sealed. Idempotent; blocks. */
+    /** Removes the written data unless it was sealed. Idempotent; blocks. */
     @Override
     public void close() {
         try {

@@ -3,7 +3,7 @@ package io.kmirrord.daemon.salvage;
 
 import java.io.IOException;
 
-/** A salvage is refused for a reason that the message says in full, with what to do about it. */
+/** A salvage was rejected. The message gives the full reason and the remedy. */
 public final class SalvageException extends IOException {
     private static final long serialVersionUID = 1L;
 

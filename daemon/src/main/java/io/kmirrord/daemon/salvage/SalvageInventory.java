@@ -30,15 +30,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the inventory of this node's salvages in the state topic, and deletes those that an operator asks to delete.
- * Works in rounds, one at a time: read the topic, carry out requested deletions, list the files, write the differences.
- * A round for new salvages lists only their partitions' folders, so that its cost does not grow with all earlier salvages.
- * A round that fails is repeated; none of it ever hinders a cut. Confined to its queue, but for {@link #start} and
- * {@link #saved}; ends with the queue.
+ * Keeps the inventory of this node's salvages in the state topic, and deletes those whose deletion an operator requests. Works in rounds,
+ * one at a time: read the topic, carry out requested deletions, list the files, write the differences. A round for new salvages lists only
+ * their partitions' folders, so that its cost does not grow with all earlier salvages. A round that fails is retried, and never blocks a
+ * truncation. Confined to its queue, except for {@link #start} and {@link #saved}; ends with the queue.
  */
 public final class SalvageInventory {
     private static final Logger LOG = LoggerFactory.getLogger(SalvageInventory.class);
-    /** Many partitions may be cut within it, and their salvages are announced together. */
+    /** Many partitions may be truncated within this time, and their salvages are announced together. */
     private static final Duration GATHER = Duration.ofMillis(200);
 
     private static final Duration RETRY = Duration.ofSeconds(5);
@@ -68,7 +67,7 @@ public final class SalvageInventory {
     }
 
     /**
-     * Announces what the state topic lacks. To be called once. The rounds answer prune requests, because the inventory must be
+     * Announces the salvages that the state topic lacks. To be called once. The rounds serve prune requests, because the inventory must be
      * written before an outcome.
      */
     public void start(NodeRequests requests) {
@@ -76,7 +75,7 @@ public final class SalvageInventory {
         queue.post(() -> within(Duration.ZERO));
     }
 
-    /** A salvage was made. */
+    /** Reports that a salvage was created. */
     public void saved(SalvageManifest salvage) {
         queue.post(() -> {
             changed.add(SalvageStore.folderOf(salvage.value()));
@@ -96,7 +95,7 @@ public final class SalvageInventory {
     private void round() {
         due = false;
         if (topic.health().state() == Health.State.LOST || writer.isFenced()) {
-            // Not ours to write any more; the daemon that is started next announces.
+            // This daemon may no longer write; the next daemon to start announces the salvages.
             return;
         }
         running = true;
@@ -122,7 +121,7 @@ public final class SalvageInventory {
         }
     }
 
-    /** The disk is checked after the topic was read: what is announced there lay here before. */
+    /** The disk is checked after the topic was read, so every announced salvage was on the disk before the check. */
     private List<StateRecord> work(Seen seen, boolean all, Set<Path> folders) {
         try {
             if (!all && seen.prunes().isEmpty()) {
@@ -134,7 +133,8 @@ public final class SalvageInventory {
                 seen.prunes().forEach((key, request) -> writes.add(prune.serve(key, request)));
                 store.removeLeftovers();
             }
-            // Before the outcomes: who reads one finds the inventory without what was deleted.
+            // Written before the outcomes, so that a reader of an outcome finds the inventory without the deleted
+            // salvages.
             writes.addAll(
                     0,
                     InventoryPlan.announcements(

@@ -22,11 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The salvages on this host: {@code <dir>/<mirror>/<topic>-<partition>/<generation>-<leader epoch>-<step>.log}, batches
- * as they lay in the log, and beside each file its {@link SalvageManifest}, written last
- * (hazards.md#incomplete-salvage). A file without a manifest is no salvage: see {@link OrphanFiles}. A whole salvage is
- * never written to again. Daemons of several nodes may share the folder: each sees its own. Thread-safe; every method
- * blocks.
+ * The salvages on this host: {@code <dir>/<mirror>/<topic>-<partition>/<generation>-<leader epoch>-<step>.log}, with the log's batches byte
+ * for byte, and beside each file its {@link SalvageManifest}, written last (hazards.md#incomplete-salvage). A file without a manifest is
+ * not a salvage: see {@link OrphanFiles}. A complete salvage is never written to again. Daemons of several nodes may share the folder: each
+ * sees its own. Thread-safe; every method blocks.
  */
 public final class SalvageStore {
     private static final Logger LOG = LoggerFactory.getLogger(SalvageStore.class);
@@ -46,9 +45,9 @@ public final class SalvageStore {
     public record Owner(int nodeId, String host) {}
 
     /**
-     * Makes the store; nothing is touched yet.
+     * Creates the store without accessing the disk.
      *
-     * @param dir absolute; made when it is needed
+     * @param dir absolute; created on demand
      * @param clock wall clock, ms
      */
     public SalvageStore(Path dir, Owner owner, FreeSpace space, LongSupplier clock) {
@@ -72,10 +71,10 @@ public final class SalvageStore {
     }
 
     /**
-     * Begins a salvage, after a check of the free space, and removes what crashes left of earlier ones of the partition.
+     * Starts a salvage after checking the free space, and removes crash leftovers of the partition's earlier salvages.
      *
-     * @param bytes size of what will be written, as measured
-     * @throws SalvageException if it does not fit, or the folder lies below a log directory of a broker
+     * @param bytes measured size of the data to write
+     * @throws SalvageException if it does not fit, or the folder is inside a log directory of a broker
      */
     public SalvageDraft open(SalvageSubject subject, long bytes) throws IOException {
         disk.refuseLogDir();
@@ -92,7 +91,7 @@ public final class SalvageStore {
         }
     }
 
-    /** Names were checked where they were read; that no file is written elsewhere does not depend on it. */
+    /** Names were validated when they were read, but this method does not rely on that to keep files inside the folder. */
     private Path folder(SalvageSubject subject) throws SalvageException {
         String mirror = subject.partition().mirror();
         if (!Names.isMirror(mirror) || !Names.isTopic(subject.topic())) {
@@ -102,7 +101,7 @@ public final class SalvageStore {
         return dir.resolve(mirror).resolve(subject.folder());
     }
 
-    /** A cut may be tried again under the name of one that was saved whole: that one holds what this one lacks. */
+    /** A truncation may be retried under the name of a complete salvage, which holds records that the new one lacks. */
     Path claim(SalvageSubject subject) throws SalvageException {
         Path folder = folder(subject);
         String name = subject.name();
@@ -113,7 +112,7 @@ public final class SalvageStore {
         return file;
     }
 
-    /** A draft was sealed or given up. */
+    /** A draft was sealed or abandoned. */
     void ended(Path file) {
         drafts.remove(file);
         try {
@@ -123,7 +122,7 @@ public final class SalvageStore {
         }
     }
 
-    /** Under which name this node writes a file until it is whole. */
+    /** Returns the name under which this node writes a file until it is complete. */
     Path draftOf(Path file) {
         return leftovers.draftOf(file);
     }
@@ -142,7 +141,7 @@ public final class SalvageStore {
         return name.substring(0, name.length() - DATA.length());
     }
 
-    /** Returns whole salvages of this node, as they lie here now; those that are not are logged and left out. */
+    /** Returns this node's complete salvages that are currently on disk; incomplete ones are logged and omitted. */
     public List<SalvageManifest> list() throws IOException {
         return list(dir);
     }
@@ -196,7 +195,7 @@ public final class SalvageStore {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
-        // Of a folder that another thread removes from meanwhile, Files.walk may throw this.
+        // Files.walk may throw this if another thread deletes from the folder concurrently.
         try (Stream<Path> walk = Files.walk(folder, 3)) {
             return walk.filter(Files::isRegularFile).sorted().toList();
         } catch (UncheckedIOException e) {
@@ -226,7 +225,7 @@ public final class SalvageStore {
         }
     }
 
-    /** Returns the same where its folder or its host is called otherwise by now. */
+    /** Returns the same salvage with its current location and host name, which may have changed. */
     private static RecordValue.Salvage at(RecordValue.Salvage said, String host, String path) {
         return new RecordValue.Salvage(
                 said.topic(),
@@ -248,14 +247,14 @@ public final class SalvageStore {
                 said.atMs());
     }
 
-    /** Deletes a salvage that {@link #list} gave. From its first step on, a crash leaves none that is not whole. */
+    /** Deletes a salvage that {@link #list} returned. A crash at any step leaves no incomplete salvage. */
     public void delete(SalvageManifest salvage) throws IOException {
         Path file = Path.of(salvage.value().path());
         Durable.rename(manifestOf(file), draftOf(manifestOf(file)));
         leftovers.removeBeside(file);
     }
 
-    /** Removes what crashes left, of all partitions. */
+    /** Removes the crash leftovers of all partitions. */
     public void removeLeftovers() throws IOException {
         for (Path path : files(dir)) {
             leftovers.removeIfLeft(path);

@@ -7,12 +7,12 @@ import io.kmirrord.statemachine.SalvageReason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records to save, and the cut that removes them. Immutable.
+ * Records to save, and the truncation that removes them. Immutable.
  *
  * @param topic name
  * @param effect under which it is saved
  * @param sourceClusterId null if it is not known
- * @param fromOffset first offset that the cut removes
+ * @param fromOffset first offset that the truncation removes
  */
 public record SalvageSubject(
         PartitionId partition,
@@ -27,7 +27,7 @@ public record SalvageSubject(
         return topic + "-" + partition.partition();
     }
 
-    /** Name of the file without its ending; another attempt under the same effect has the same. */
+    /** The file name without its extension; another attempt under the same effect has the same name. */
     String name() {
         return effect.generation() + "-" + effect.leaderEpoch() + "-" + effect.step();
     }

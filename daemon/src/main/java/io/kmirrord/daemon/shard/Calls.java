@@ -10,15 +10,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 
-/** Calls that wait for their answer, for code on a {@link TaskThread}. */
+/** Calls that wait for their response, for code on a {@link TaskThread}. */
 public final class Calls {
     private Calls() {}
 
     /**
-     * Calls, and waits for the answer.
+     * Makes a call and waits for the response.
      *
      * @throws NoAnswerException if the call fails, with the message of the failure
-     * @throws LeaseEnded if the lease is over; then nothing is called
+     * @throws LeaseEnded if the lease has ended; no call is made then
      */
     public static <T> T await(Supplier<? extends CompletableFuture<? extends T>> call) {
         return await("", call);
@@ -41,7 +41,7 @@ public final class Calls {
         }
     }
 
-    /** Runs blocking code, and again for as long as it fails by a reason that the next attempt does not meet. */
+    /** Runs blocking code, and retries it as long as it fails with the given transient cause. */
     public static <T> T again(Class<? extends Throwable> reason, Supplier<T> attempt) {
         while (true) {
             try {
@@ -55,9 +55,9 @@ public final class Calls {
     }
 
     /**
-     * Runs blocking code at the same time, each on a thread of its own, and waits for all of it. The end of the lease ends it, too.
+     * Runs blocking tasks concurrently, each on its own thread, and waits for all of them. They also end when the lease ends.
      *
-     * @return what each returned, in their order
+     * @return their results, in order
      * @throws NoAnswerException if one of them fails
      */
     public static <T> List<T> all(String threadName, List<Supplier<T>> tasks) {

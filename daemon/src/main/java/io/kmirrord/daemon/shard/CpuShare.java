@@ -6,12 +6,12 @@ import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 
 /**
- * Keeps one repeated piece of work to a small share of a core, however many partitions it checks: the pause between two
- * runs grows with the processor time that a run takes. Time that a run waits for a busy machine does not count, and
- * neither does a single run that takes longer than the one before, as the first ones of a process do. Not thread-safe.
+ * Keeps a periodic task to a small share of a core, however many partitions it checks: the pause between two runs grows with the CPU time
+ * that a run takes. Time that a run waits for a busy machine does not count, and neither does a single run that takes longer than the one
+ * before, as the first ones of a process do. Not thread-safe.
  */
 public final class CpuShare {
-    /** One run in 400 times its own processor time. */
+    /** A task runs once in 400 times its own CPU time. */
     private static final int PART = 400;
     /** Longest pause, as a multiple of the shortest. */
     private static final int MOST = 20;
@@ -31,7 +31,7 @@ public final class CpuShare {
         }
     }
 
-    /** Takes up the processor time of a run. */
+    /** Records the CPU time of a run. */
     void took(long nanos) {
         usualNanos = Math.min(lastNanos, nanos);
         lastNanos = nanos;
@@ -40,7 +40,7 @@ public final class CpuShare {
     /**
      * Returns the pause until the next run.
      *
-     * @param pause where runs take little
+     * @param pause the pause if runs are short
      */
     public Duration pause(Duration pause) {
         long wanted = Math.max(pause.toNanos(), usualNanos * PART);

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One thread that runs events in the order of their posting, and timers when they are due. State that only its events
- * touch needs no lock. Posting is thread-safe and never blocks; events must not block either. An event that throws is
- * logged and does not end the queue.
+ * One thread that runs events in the order in which they were posted, and timers when they are due. State that only its events touch needs
+ * no lock. Posting is thread-safe and never blocks; events must not block either. An event that throws is logged and does not end the
+ * queue.
  */
 public final class EventQueue implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventQueue.class);
@@ -39,7 +39,7 @@ public final class EventQueue implements AutoCloseable {
     /**
      * Adds an event.
      *
-     * @return false when the queue is closed: the event will not run, and what it holds is still the caller's
+     * @return false when the queue is closed: the event will not run, and the caller still owns its resources
      */
     public boolean post(Runnable event) {
         try {
@@ -51,15 +51,15 @@ public final class EventQueue implements AutoCloseable {
     }
 
     /**
-     * Makes the outcome of a future an event; it is dropped when the queue is closed by then. A failure is reported
-     * without what futures wrap around it.
+     * Posts the outcome of a future as an event, which is dropped if the queue is closed by then. A failure is reported without the
+     * future's wrapper exceptions.
      */
     public <T> void then(CompletableFuture<T> future, Outcome<T> outcome) {
         CompletableFuture<T> unused = future.whenComplete(
                 (value, problem) -> post(() -> outcome.take(value, problem == null ? null : Problems.unwrap(problem))));
     }
 
-    /** Takes the outcome of a future: exactly one of both is not null, unless the future is of Void. */
+    /** Receives the outcome of a future: exactly one of the two arguments is non-null, unless the future is of Void. */
     @FunctionalInterface
     public interface Outcome<T> {
         void take(@Nullable T value, @Nullable Throwable problem);
@@ -68,17 +68,14 @@ public final class EventQueue implements AutoCloseable {
     /** Adds an event that is due later; it never runs when the queue is closed before. */
     public void schedule(Runnable event, Duration delay) {
         try {
-            // Never cancelled: an event that has become pointless finds that out itself.
+            // Never cancelled: an obsolete event detects that itself.
             Future<?> unused = executor.schedule(guarded(event), delay.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
             LOG.debug("timer dropped: the queue is closed");
         }
     }
 
-    /**
-     * Runs an event again and again, the delay between the end of one and the start of the next; longer by
-     * {@link CpuShare}.
-     */
+    /** Runs an event periodically. The delay is between the end of one run and the start of the next, and {@link CpuShare} extends it. */
     public void repeat(Runnable event, Duration delay) {
         repeat(event, delay, new CpuShare());
     }
@@ -110,7 +107,7 @@ public final class EventQueue implements AutoCloseable {
         };
     }
 
-    /** Runs what was posted already, drops timers; waits 2 s at most. Idempotent. */
+    /** Runs the events already posted and drops timers; waits at most 2 s. Idempotent. */
     @Override
     public void close() {
         executor.shutdown();

@@ -2,8 +2,8 @@
 package io.kmirrord.daemon.shard;
 
 /**
- * The lease of a {@link TaskThread} is over: no call of its tasks is carried out any more. An error, as {@link ThreadDeath} is, so that
- * code that handles any exception of a call does not go on.
+ * The lease of a {@link TaskThread} has ended, and its tasks' calls are no longer executed. It is an error, like {@link ThreadDeath}, so
+ * that code that handles every exception of a call does not continue.
  */
 public final class LeaseEnded extends Error {
     private static final long serialVersionUID = 1L;

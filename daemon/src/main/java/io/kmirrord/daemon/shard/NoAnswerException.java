@@ -4,7 +4,7 @@ package io.kmirrord.daemon.shard;
 import io.kmirrord.protocol.NoBrokerException;
 import org.jspecify.annotations.Nullable;
 
-/** A call failed, or its answer cannot be used. The message is for operators; the cause is the reason of a call that failed. */
+/** A call failed, or its response cannot be used. The message is for operators; the cause is the reason of a call that failed. */
 public final class NoAnswerException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -26,7 +26,7 @@ public final class NoAnswerException extends RuntimeException {
         return false;
     }
 
-    /** Returns why the call failed, without what futures wrap around it; this itself if no call failed. */
+    /** Returns why the call failed, without the future's wrapper exceptions; this exception itself if no call failed. */
     public Throwable reason() {
         Throwable cause = getCause();
         return cause == null ? this : cause;

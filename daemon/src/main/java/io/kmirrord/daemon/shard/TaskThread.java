@@ -26,7 +26,7 @@ public final class TaskThread implements AutoCloseable {
     private final String owner;
     private final long startedNs = System.nanoTime();
     private final Thread thread;
-    /** When each task is to run next, on {@link #nowNs}; those that only run when somebody asks for it are absent. */
+    /** When each task is to run next, on {@link #nowNs}; those that only run on request are absent. */
     private final Map<Task, Long> due = new HashMap<>();
     /** Confined to the thread. */
     private final Map<Task, Failure> failures = new HashMap<>();
@@ -55,7 +55,7 @@ public final class TaskThread implements AutoCloseable {
         thread.start();
     }
 
-    /** Runs a task as soon as those before it are done. One that is running now runs once more. */
+    /** Runs a task as soon as the tasks before it are done. One that is running now runs once more. */
     public void soon(Task task) {
         after(Duration.ZERO, task);
     }

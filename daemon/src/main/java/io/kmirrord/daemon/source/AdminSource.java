@@ -42,9 +42,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A source by Kafka's Admin client, which is made with the first question, on thread {@code kmirrord-io-1}, because making
- * it resolves names. It is used only while the daemon's own client is let in by the source: Kafka's would go on to connect, and to
- * log in, by itself.
+ * Accesses a source through Kafka's Admin client, which is created at the first request, on thread {@code kmirrord-io-1}, because its
+ * creation resolves names. It is used only while the source accepts the daemon's own client: Kafka's client would otherwise keep connecting
+ * and authenticating automatically.
  */
 public final class AdminSource implements SourceAdmin {
     private static final Logger LOG = LoggerFactory.getLogger(AdminSource.class);
@@ -73,11 +73,11 @@ public final class AdminSource implements SourceAdmin {
     private volatile boolean closed;
 
     /**
-     * Makes a source; nothing is connected yet.
+     * Creates a source; nothing is connected yet.
      *
      * @param settings of Kafka's client
-     * @param policy what this host allows to take from the source
-     * @param greeting requests the source's cluster id with the daemon's own client, before each question
+     * @param policy what this host allows to be synced from the source
+     * @param greeting requests the source's cluster id with the daemon's own client, before each request
      * @param timeouts of that client; a rise replaces the Admin client, whose connections would time out one after another
      */
     public AdminSource(
@@ -183,7 +183,10 @@ public final class AdminSource implements SourceAdmin {
         }
     }
 
-    /** Later than now: some questions are several calls, and those of who has the client already are still answered. */
+    /**
+     * Closes the client after a delay: some queries take several calls, and callers that already hold the client must still get their
+     * responses.
+     */
     private void closeAdmin() {
         Admin known = admin;
         admin = null;
@@ -247,7 +250,7 @@ public final class AdminSource implements SourceAdmin {
         return known;
     }
 
-    /** Questions that come later, or wait, fail with {@link SourceClosedException}. Does not block. Idempotent. */
+    /** Pending and later requests fail with {@link SourceClosedException}. Does not block. Idempotent. */
     @Override
     public void close() {
         closed = true;

@@ -15,7 +15,7 @@ import org.apache.kafka.common.protocol.Errors;
 public final class PartitionFailures {
     private PartitionFailures() {}
 
-    /** For a refusal of the bridge. */
+    /** Maps a rejection by the bridge. */
     public static Failure ofBridge(ErrorCode code, String what) {
         return new Failure(ofBridge(code), what);
     }
@@ -23,7 +23,7 @@ public final class PartitionFailures {
     private static FailureCode ofBridge(ErrorCode code) {
         return switch (code) {
             case NOT_FENCED, FENCE_MISMATCH, NOT_MONOTONIC -> FailureCode.FENCE_REFUSED;
-            // What has the source's epochs was cut into other batches: it is another log.
+            // The source's epochs match but the batch boundaries differ, so this is a different log.
             case NOT_BATCH_BOUNDARY -> FailureCode.TAIL_DIFFERS;
             case FOREIGN_WRITE, EPOCH_FALLING -> FailureCode.FOREIGN_WRITE;
             case TOO_LARGE, FRAME_TOO_LARGE -> FailureCode.RECORD_TOO_LARGE;
@@ -35,7 +35,8 @@ public final class PartitionFailures {
             case STORAGE_ERROR -> FailureCode.STORAGE_ERROR;
             case REPLICA_NOT_IN_SYNC, TIMEOUT, BARRIER_PENDING, MOVING -> FailureCode.REPLICAS_LAG;
             case NOT_ENOUGH_REPLICAS, ABOVE_HIGH_WATERMARK -> FailureCode.NOT_ENOUGH_REPLICAS;
-            // Retention or a cleaner may have passed the cut since the log was described: then it is decided anew.
+            // Retention or the cleaner may have passed the truncation offset since the log was described; the decision
+            // is then made again.
             case OFFSET_MISMATCH, CUT_NOT_ALLOWED -> FailureCode.LOG_MOVED;
             case OVERLOADED, INTERNAL, NOT_LEADER, FENCED_LEADER_EPOCH, UNKNOWN_PARTITION, NOT_CONTROLLER ->
                 FailureCode.BRIDGE_UNAVAILABLE;
@@ -43,7 +44,7 @@ public final class PartitionFailures {
         };
     }
 
-    /** For a code of the source; {@link Errors#NONE} is a source that could not be reached. */
+    /** Maps an error code of the source; {@link Errors#NONE} means that the source was unreachable. */
     public static FailureCode ofSource(Errors error) {
         return switch (error) {
             case NONE -> FailureCode.SOURCE_UNREACHABLE;
@@ -63,22 +64,22 @@ public final class PartitionFailures {
         };
     }
 
-    /** For what a client of the source failed with. */
+    /** Maps the failure of a source client. */
     public static Failure ofSource(WireException problem) {
         boolean own = problem.error() == Errors.NONE && problem.category() == ErrorCategory.FATAL;
         return new Failure(
-                // Closed, or a defect: nothing that the source said.
+                // A closed client or a defect, not a response of the source.
                 own ? FailureCode.UNEXPECTED : ofSource(code(problem)), String.valueOf(problem.getMessage()));
     }
 
-    /** The code of what a client of the source failed with; TLS has none of its own, and fails as a login does. */
+    /** Returns the error code for the failure of a source client. TLS has no code of its own, and counts as an authentication failure. */
     public static Errors code(WireException problem) {
         return problem.category() == ErrorCategory.UNAUTHENTICATED
                 ? Errors.SASL_AUTHENTICATION_FAILED
                 : problem.error();
     }
 
-    /** For whatever a future failed with. */
+    /** Maps any failure of a future. */
     public static Failure of(Throwable problem) {
         Throwable cause = Problems.unwrap(problem);
         String text = String.valueOf(cause.getMessage());
@@ -89,7 +90,7 @@ public final class PartitionFailures {
             return ofSource(wire);
         }
         if (cause instanceof TimeoutException) {
-            // Of CompletableFuture.orTimeout, which has no text. Only answers of a source are limited by it here.
+            // Thrown by CompletableFuture.orTimeout, without a message. It is only applied to source responses here.
             return new Failure(FailureCode.SOURCE_UNREACHABLE, "the source did not respond in time");
         }
         return cause instanceof java.io.IOException

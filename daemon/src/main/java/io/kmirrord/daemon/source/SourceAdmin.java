@@ -15,10 +15,10 @@ import org.apache.kafka.common.TopicPartition;
 /** Admin client of a source cluster, for groups, configs and ACLs. Thread-safe, does not block. */
 public interface SourceAdmin extends AutoCloseable {
 
-    /** Its ACLs, with what this host allows of them. */
+    /** Its ACLs, and this host's policy for them. */
     SourceAcls acls();
 
-    /** Asks which cluster it is. */
+    /** Requests the cluster id. */
     CompletableFuture<String> clusterId();
 
     /** Forgets the known brokers: the next request starts from the bootstrap addresses. */
@@ -27,7 +27,7 @@ public interface SourceAdmin extends AutoCloseable {
     /** The configs of its topics. */
     ClusterConfigs configs();
 
-    /** Its consumer groups, and where its logs begin and end. */
+    /** Its consumer groups, and the start and end offsets of its logs. */
     ClusterGroups groups();
 
     /** Its share groups. */
@@ -37,10 +37,10 @@ public interface SourceAdmin extends AutoCloseable {
     ClusterAccounts accounts();
 
     /**
-     * Producers that partitions have seen lately.
+     * Producers that partitions have seen recently.
      *
-     * @return by partition, a text for each that wrote at or after {@code sinceMs} by the source's clock; partitions
-     *     that do not answer are left out, as are all of sources before 2.8
+     * @return by partition, a text for each that wrote at or after {@code sinceMs} by the source's clock; partitions that do not respond
+     *     are omitted, as are all of sources before 2.8
      */
     CompletableFuture<Map<TopicPartition, List<String>>> producers(Set<TopicPartition> partitions, long sinceMs);
 

@@ -2,7 +2,7 @@
 package io.kmirrord.daemon.source;
 
 /**
- * Leader of a partition at the source, by source metadata.
+ * Leader of a partition on the source, according to source metadata.
  *
  * @param brokerId 0 or more
  * @param epoch SLE, 0 or more

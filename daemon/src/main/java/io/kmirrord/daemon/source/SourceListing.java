@@ -5,8 +5,8 @@ import io.kmirrord.daemon.source.profile.SourcePolicy;
 import io.kmirrord.protocol.ClusterMetadata;
 
 /**
- * Every topic that the source lets us describe, with what this host allows to take from it. Immutable.
+ * Every topic that the source lets the daemon describe, with this host's policy for the source. Immutable.
  *
- * @param answer of the source
+ * @param answer the source's response
  */
 public record SourceListing(ClusterMetadata answer, SourcePolicy policy) {}

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A topic of the source. Immutable.
  *
- * @param id the id that it has, or should have, at the destination: that of the source, or one made from cluster id and
- *     name where the source has none (before 2.8)
- * @param kafkaId false where the id was made
+ * @param id the id that it has, or should have, on the destination: the source's id, or one derived from the cluster id and name if the
+ *     source has none (before 2.8)
+ * @param kafkaId false if the id was derived
  * @param partitions by number
  */
 public record SourceTopic(String name, UUID id, boolean kafkaId, Map<Integer, Partition> partitions) {

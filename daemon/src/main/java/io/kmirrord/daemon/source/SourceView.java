@@ -6,14 +6,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Latest metadata of a source cluster. Immutable.
+ * The latest metadata of a source cluster. Immutable.
  *
- * @param topics those requested that exist, by name
- * @param unavailable why a topic requested is not in {@code topics}, by name
- * @param denied what topics the source denies that it may still have, by name
+ * @param topics the requested topics that exist, by name
+ * @param unavailable why a requested topic is not in {@code topics}, by name
+ * @param denied topics that the source reports as missing but may still have, by name
  * @param outdated topics for which the source reports lower leader epochs than those in {@code topics}, by name
- * @param blocker why nothing of this source may be copied at present (another cluster, no permission, ...), or null
- * @param clusterId that answered last, null before the first answer
+ * @param blocker why nothing may currently be replicated from this source (another cluster, no permission, ...), or null
+ * @param clusterId from the last response, null before the first
  */
 public record SourceView(
         Map<String, SourceTopic> topics,
@@ -24,10 +24,10 @@ public record SourceView(
         @Nullable String clusterId) {
 
     /**
-     * Responses that contradict what is known of a topic.
+     * Responses that contradict the known metadata of a topic.
      *
-     * @param sinceMs of the first such answer in a row
-     * @param answers how many there were
+     * @param sinceMs the time of the first of these consecutive responses
+     * @param answers the number of responses
      */
     public record Denial(long sinceMs, int answers) {
         Denial again() {
@@ -39,7 +39,7 @@ public record SourceView(
         }
     }
 
-    /** Returns whether the source has answered, and something may be copied from it. */
+    /** Returns whether the source has responded, and replication from it is allowed. */
     public boolean answers() {
         return clusterId != null && blocker == null;
     }

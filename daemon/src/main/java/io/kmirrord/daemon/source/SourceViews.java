@@ -13,27 +13,27 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Makes views of metadata answers. Pure. */
+/** Builds views from metadata responses. Pure. */
 public final class SourceViews {
     private static final long BELIEVED_AFTER_MS = 15_000;
-    /** Whatever the interval of questions: each may have met the same broker that does not know yet. */
+    /** Required regardless of the request interval: each request may have reached the same broker with stale metadata. */
     private static final int BELIEVED_AFTER_ANSWERS = 3;
 
     private SourceViews() {}
 
     /**
-     * The view after an answer. Of one topic id of the source's, the higher leader epoch wins: a broker that lags behind may answer.
-     * A topic that the answer names with a passing error stays as it was. One that it denies is believed gone only when
-     * it was denied several times and for a while: a broker that has just started does not know all topics yet. A lower leader
-     * epoch is believed by the same rule, because a source that was restored may never reach the higher one again.
+     * Returns the view after a response. For the same source topic id, the higher leader epoch wins, because a broker with stale metadata
+     * may respond. A topic with a retriable error stays unchanged. A topic reported as missing counts as deleted only after several
+     * responses and some time: a broker that has just started does not know all topics yet. A lower leader epoch is accepted by the same
+     * rule, because a restored source may never reach the higher one again.
      *
-     * @param nowMs any clock that goes on
+     * @param nowMs any clock that advances
      */
     static SourceView after(SourceView before, ClusterMetadata answer, long nowMs) {
         return after(before, answer, nowMs, BELIEVED_AFTER_MS, BELIEVED_AFTER_ANSWERS);
     }
 
-    /** The view that one answer gives, believed at once. */
+    /** Returns the view from a single response, which is trusted immediately. */
     public static SourceView once(ClusterMetadata answer) {
         return after(SourceView.NONE, answer, 0, 0, 1);
     }
@@ -105,7 +105,7 @@ public final class SourceViews {
     }
 
     private static SourceTopic merge(@Nullable SourceTopic known, SourceTopic reported) {
-        // Without ids a topic that was created anew begins with lower epochs: then the last answer counts.
+        // Without ids, a recreated topic starts with lower epochs, so the last response wins.
         if (known == null || !known.id().equals(reported.id()) || !reported.kafkaId()) {
             return reported;
         }
@@ -119,8 +119,8 @@ public final class SourceViews {
     }
 
     /**
-     * The id of a topic whose source has no ids: made of what names it there, so that every daemon makes the same and
-     * nothing has to be remembered. Never one that begins with '-', which Kafka's tools would take for an option.
+     * Derives the id of a topic whose source has no ids from the cluster id and topic name, so that every daemon derives the same id and
+     * nothing has to be stored. It never starts with '-', which Kafka's tools would parse as an option.
      */
     public static UUID madeId(@Nullable String clusterId, String name) {
         for (int round = 0; ; round++) {

@@ -21,18 +21,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the source for its topics about once a second, less often for thousands, sooner on request, one request at a time. Confined to its queue,
- * but for {@link #refresh}, {@link #answer} and {@link #awaySinceMs}.
+ * Requests the source's topic metadata about once a second, less often for thousands, sooner on request, one request at a time. Confined to
+ * its queue, except for {@link #refresh}, {@link #answer} and {@link #awaySinceMs}.
  */
 public final class SourceWatcher {
     private static final Logger LOG = LoggerFactory.getLogger(SourceWatcher.class);
-    /** A refresh that is requested comes at least this long after the last answer. */
+    /** A requested refresh is sent at least this long after the last response. */
     private static final Duration REFRESH_PAUSE = Duration.ofMillis(100);
 
-    /** A source that is silent for this long beyond the interval is away. */
+    /** A source that is silent for this long beyond the interval is unreachable. */
     private static final Duration AWAY = Duration.ofSeconds(10);
 
-    /** Probes within the time after which a source is away. */
+    /** The number of probes within the time after which a source counts as unreachable. */
     private static final int PROBES = 5;
 
     private final EventQueue queue;
@@ -42,7 +42,7 @@ public final class SourceWatcher {
     private final Duration interval;
     private final Consumer<SourceView> listener;
     private final Consumer<String> unreachable;
-    /** Wall clock; the start of the watcher before the first answer. */
+    /** Wall clock; the start of the watcher before the first response. */
     private volatile long answeredMs = System.currentTimeMillis();
 
     private final CpuShare share = new CpuShare();
@@ -62,9 +62,9 @@ public final class SourceWatcher {
     private boolean stopped;
 
     /**
-     * Makes a watcher.
+     * Creates a watcher.
      *
-     * @param topics to ask for; called on the queue
+     * @param topics to request; called on the queue
      * @param listener called with each view that differs from the one before, on the queue
      * @param unreachable called with the reason of each failed request that the source has not rejected, on the queue
      */
@@ -102,20 +102,20 @@ public final class SourceWatcher {
         return System.currentTimeMillis() - last > away.plus(pause).toMillis() ? last : -1;
     }
 
-    /** Asks no more. */
+    /** Stops polling. */
     public void stop() {
         queue.post(() -> stopped = true);
     }
 
-    /** Starts to ask. To be called once. */
+    /** Starts polling. To be called once. */
     public void start() {
         queue.post(this::ask);
         queue.post(this::probeIfSilent);
     }
 
     /**
-     * Operators fail over when the source is reported as away. A missing metadata response does not show that: one broker can be slow, a
-     * firewall can have forgotten the connection, or the authentication can have failed.
+     * Operators fail over when the source is reported as unreachable. A missing metadata response does not show that: one broker can be
+     * slow, a firewall can have forgotten the connection, or the authentication can have failed.
      */
     private void probeIfSilent() {
         if (stopped) {
@@ -137,7 +137,7 @@ public final class SourceWatcher {
         }
     }
 
-    /** Asks soon. Thread-safe; many calls together cost one request. */
+    /** Requests metadata soon. Thread-safe; concurrent calls share one request. */
     public void refresh() {
         queue.post(() -> {
             if (!soon) {
@@ -150,10 +150,10 @@ public final class SourceWatcher {
     }
 
     /**
-     * Asks soon. Thread-safe.
+     * Requests metadata soon. Thread-safe.
      *
-     * @return completes on the queue once the source has answered a request that was sent after this call, after the
-     *     listener was called with what that changed; also if it refused for good, never while it cannot be reached
+     * @return completes on the queue once the source has responded to a request sent after this call, and the listener has been notified of
+     *     any change; also after a permanent rejection, but never while the source is unreachable
      */
     public CompletableFuture<Void> answer() {
         CompletableFuture<Void> answered = new CompletableFuture<>();

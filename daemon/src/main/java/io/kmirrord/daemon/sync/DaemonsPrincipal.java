@@ -8,8 +8,8 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names the daemons' principal in texts for operators. Most of them are made by pure functions that do not know whom the daemon
- * logs in as: they say {@link #TEXT}. Pure functions.
+ * Names the daemons' principal in messages for operators. Most messages come from pure functions that do not know the daemon's principal,
+ * and contain {@link #TEXT} instead. Pure functions.
  */
 public final class DaemonsPrincipal {
     /** The words that the name is added to. */
@@ -20,7 +20,7 @@ public final class DaemonsPrincipal {
     /**
      * Returns the text with the principal's name.
      *
-     * @param writer of the daemon, which knows its login
+     * @param writer of the daemon, which knows its principal
      */
     public static String named(String text, StateWriter writer) {
         String name = writer.principal();
@@ -28,9 +28,9 @@ public final class DaemonsPrincipal {
     }
 
     /**
-     * Returns what the destination answered; where a right is missing, also which.
+     * Returns the destination's error, and the missing permission if there is one.
      *
-     * @param right and its resource, such as "ALTER on topic orders"
+     * @param right the permission and its resource, such as "ALTER on topic orders"
      */
     public static String refusal(@Nullable Throwable problem, String right) {
         Throwable cause = problem == null ? new IllegalStateException("no answer") : Problems.unwrap(problem);

@@ -10,7 +10,7 @@ public final class LastSuccess {
     private volatile OptionalLong startedNanos = OptionalLong.empty();
 
     /**
-     * Records a successful round. Its start counts, because what it read can be that old.
+     * Records a successful round. Its start counts, because the data that it read can be that old.
      *
      * @param atNanos {@link System#nanoTime} before the round
      */

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * State topic, as the coordinator of one mirror reads and writes it. Calls wait for their answer, and fail as {@link Calls} says.
+ * State topic, as the coordinator of one mirror reads and writes it. Calls wait for their response, and fail as {@link Calls} says.
  * Thread-safe.
  *
  * @param nodeId of the local node
@@ -28,12 +28,12 @@ public record MirrorState(StateTopic topic, StateWriter writer, String mirror, i
         return clock.getAsLong();
     }
 
-    /** Asks the view after a read to the end of the state topic. */
+    /** Queries the view after reading to the end of the state topic. */
     public <T> T read(Function<StateView, T> question) {
         return await(UNREADABLE, () -> topic.readToEnd(question));
     }
 
-    /** Asks the view after a read to the end of the mirror's own partition. */
+    /** Queries the view after reading to the end of the mirror's own partition. */
     public <T> T readOwn(Function<StateView, T> question) {
         return await(UNREADABLE, () -> topic.readToEnd(Set.of(StatePartitions.of(mirror)), question));
     }

@@ -17,7 +17,7 @@ public final class PartitionMaps {
 
     /**
      * Returns an unmodifiable copy. {@code Map.copyOf} probes its table slot by slot, and the hash codes of partitions whose topics have
-     * numbered names are neighbours: with thousands of them it takes time by their square.
+     * numbered names are neighbours: with thousands of them it takes quadratic time.
      */
     public static <K, V> Map<K, V> copyOf(Map<K, V> byPartition) {
         return Collections.unmodifiableMap(new HashMap<>(byPartition));

@@ -18,7 +18,7 @@ public final class PresentStates {
     private PresentStates() {}
 
     /**
-     * Returns the states of partitions in their topic's present generation; those without one are left out.
+     * Returns the states of partitions in their topic's current generation; those without one are left out.
      *
      * @param desiredStates newest ones of the mirror, by topic
      */
@@ -29,7 +29,7 @@ public final class PresentStates {
         return states;
     }
 
-    /** The same with all that is recorded. */
+    /** As above, with the complete recorded state. */
     public static Map<TopicPartition, Recorded> recorded(
             StateView view, String mirror, Map<String, DesiredTopic> desiredStates) {
         Map<UUID, DesiredTopic> byId = new HashMap<>();
@@ -51,7 +51,7 @@ public final class PresentStates {
         return found;
     }
 
-    /** Returns the offsets that the stops of the present generations have used; partitions without any are left out. */
+    /** Returns the offsets that the stops of the current generations have used; partitions without any are left out. */
     public static Map<TopicPartition, StopOffsets> stopOffsets(StateView view, String mirror) {
         Map<TopicPartition, StopOffsets> stops = new HashMap<>();
         recorded(view, mirror, view.topics(mirror))
@@ -60,7 +60,7 @@ public final class PresentStates {
         return stops;
     }
 
-    /** Returns where operators let partitions begin that are not copied whole. */
+    /** Returns the start offsets that operators chose for partitions that are not replicated in full. */
     public static Map<TopicPartition, Long> chosenStarts(Collection<DesiredTopic> topics) {
         Map<TopicPartition, Long> starts = new HashMap<>();
         topics.forEach(topic -> topic.desired()

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the items that a sync skips to the state topic, so that operators need not search the daemons' logs. What
- * cannot be written is logged: the next round writes it. Blocks, but for {@link #records}.
+ * Writes the items that a sync skips to the state topic, so that operators need not search the daemons' logs. A failed write is logged, and
+ * the next round retries it. Blocks, except for {@link #records}.
  *
  * @param subject of the reports
  */
@@ -25,7 +25,7 @@ public record ReportWriter(MirrorState state, String subject) {
     private static final Logger LOG = LoggerFactory.getLogger(ReportWriter.class);
 
     /**
-     * Returns the records of a report; none where the last one said the same.
+     * Returns the records of a report; none if it equals the last report.
      *
      * @param before reports of all daemons, as {@link SyncReports#of} returns them
      */
@@ -37,17 +37,17 @@ public record ReportWriter(MirrorState state, String subject) {
                 before, new RecordKey.SyncReport(state.mirror(), subject, state.nodeId()), named, state.nowMs());
     }
 
-    /** Writes down what a round skipped. */
+    /** Records the items that a round skipped. */
     public void skipped(Map<RecordKey.SyncReport, RecordValue.SyncReport> before, List<Skipped> skipped) {
         write(() -> records(before, skipped));
     }
 
-    /** Writes down a failure that kept a round from examining any item; what the last round skipped stays. */
+    /** Records a failure that kept a round from examining any item; the last round's skipped items are kept. */
     public void failed(Map<RecordKey.SyncReport, RecordValue.SyncReport> before, Skipped failure) {
         write(() -> failure(before, failure));
     }
 
-    /** Writes down that a round came to nothing; what the last one skipped stays. */
+    /** Records that a round failed; the last round's skipped items are kept. */
     public void failed(String why) {
         Skipped all = new Skipped(
                 subject, Skipped.ALL, SyncReason.ROUND_FAILED.name(), "not compared with the source: " + why);
@@ -63,7 +63,7 @@ public record ReportWriter(MirrorState state, String subject) {
                 state.nowMs());
     }
 
-    /** Ends records that nobody needs any more. */
+    /** Writes tombstones for records that are no longer needed. */
     public void tombstones(List<RecordKey> outdated) {
         write(() -> outdated.stream().map(key -> new StateRecord(key, null)).toList());
     }

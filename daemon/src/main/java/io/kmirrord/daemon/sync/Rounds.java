@@ -29,7 +29,7 @@ public final class Rounds {
 
     /**
      * @param name subject of log lines, such as "mirror m: ACLs"
-     * @param round makes one, and returns what it skipped
+     * @param round runs one round, and returns the skipped items
      * @param failed reports why a round failed
      */
     public Rounds(String name, Supplier<List<Skipped>> round, Consumer<String> failed) {
@@ -47,7 +47,7 @@ public final class Rounds {
         return success.round(interval);
     }
 
-    /** Makes a round; returns the time until the next one, also where this one fails. */
+    /** Runs a round, and returns the time until the next one, even if this one fails. */
     public synchronized Duration next() {
         try {
             now();
@@ -58,14 +58,14 @@ public final class Rounds {
     }
 
     /**
-     * Makes a round, and returns what it skipped.
+     * Runs a round, and returns the skipped items.
      *
-     * @throws NoAnswerException if it fails; then the next one does the same again
+     * @throws NoAnswerException if it fails; the next round then repeats the work
      */
     public synchronized List<Skipped> now() {
         long startedNanos = System.nanoTime();
         try {
-            // Where the source was closed under the round, the new connection is there by now.
+            // If the source was closed during the round, the new connection exists by now.
             List<Skipped> skipped = Calls.again(SourceClosedException.class, this::round);
             success.started(startedNanos);
             lastProblem = "";
@@ -76,7 +76,7 @@ public final class Rounds {
         }
     }
 
-    /** Whatever a round fails with, others go on. */
+    /** Later rounds continue, however this one fails. */
     private List<Skipped> round() {
         try {
             return round.get();

@@ -22,7 +22,7 @@ public final class SyncReports {
     /** Subject of the reports of topic discovery. */
     public static final String TOPICS = Coordinated.DISCOVERY;
 
-    /** Of a report, whose record must stay small. */
+    /** The maximum number of items in a report, whose record must stay small. */
     private static final int SKIPPED_SHOWN = 100;
 
     /** A group id can have 32,767 bytes, and a text can list all partitions of a topic. */
@@ -82,10 +82,10 @@ public final class SyncReports {
     }
 
     /**
-     * Returns the report of a node, and the end of those of others; nothing where it says what it said.
+     * Returns a node's report, and tombstones for those of other nodes; nothing if the report is unchanged.
      *
      * @param before as {@link #of} returns them
-     * @param key of the node's own
+     * @param key of the node's own report
      */
     public static List<StateRecord> changes(
             Map<RecordKey.SyncReport, RecordValue.SyncReport> before,
@@ -95,7 +95,7 @@ public final class SyncReports {
         return changes(before, key, new RecordValue.SyncReport(shown(skipped), counts(skipped), nowMs));
     }
 
-    /** As {@link #changes}, of a round that came to nothing: what the last one skipped stays, as it is all that is known. */
+    /** As {@link #changes}, for a failed round: the last round's skipped items are kept, because nothing newer is known. */
     public static List<StateRecord> failure(
             Map<RecordKey.SyncReport, RecordValue.SyncReport> before,
             RecordKey.SyncReport key,

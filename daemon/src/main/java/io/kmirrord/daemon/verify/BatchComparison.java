@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Compares what the source and a replica answered for the same offset. For one comparison; pure. */
+/** Compares the responses of the source and a replica for the same offset. For one comparison; pure. */
 final class BatchComparison {
     private final int nodeId;
     private final LogPart source;
@@ -28,8 +28,8 @@ final class BatchComparison {
     /**
      * Outcome of a comparison.
      *
-     * @param next offset below which everything is compared; where the comparison began, if one of both has not answered enough
-     * @param excused records that one of both does not have, which compaction may have removed
+     * @param next offset below which everything is compared; the start of the comparison if either side returned too little
+     * @param excused records that one side lacks, which compaction may have removed
      */
     record Result(long next, List<CopyDifference> differences, long excused) {
         Result {
@@ -43,8 +43,8 @@ final class BatchComparison {
      * @param nodeId broker of the replica
      * @param from batches that end below it are compared already
      * @param until batches that begin at or above it are not compared yet
-     * @param compacted whether source or copy may be compacted: then records that both have must be equal, and one of both may
-     *     lack any
+     * @param compacted whether the source or the mirror partition may be compacted; records that both have must then be equal, and either
+     *     may lack any record
      */
     static Result of(int nodeId, LogPart source, LogPart copy, long from, long until, boolean compacted) {
         if (source.holdsTheSame(copy)) {
@@ -73,7 +73,7 @@ final class BatchComparison {
                             next - 1,
                             "a batch with offsets " + b.baseOffset() + " to " + b.lastOffset() + ", on the source "
                                     + a.baseOffset() + " to " + a.lastOffset());
-                    // What follows on either side may have begun before: it is read again from there.
+                    // The next batch on either side may start earlier, so reading resumes from there.
                     return next;
                 }
                 compare(a, b);
@@ -110,7 +110,7 @@ final class BatchComparison {
         differences.add(new CopyDifference(nodeId, first, last, text));
     }
 
-    /** One side has a batch, and the other ends before it: because it is damaged there, or because it answered less. */
+    /** One side has a batch, and the other ends before it, because it is corrupt at that point or returned less data. */
     private long beside(BatchHeader batch, LogPart.Sound other, long next, String where) {
         if (other.damage().isEmpty()) {
             return next;
@@ -119,7 +119,7 @@ final class BatchComparison {
         return batch.nextOffset();
     }
 
-    /** Neither side has a further sound batch. Of one that is damaged and has no sound counterpart the end is not known. */
+    /** Neither side has another valid batch. The end of a corrupt batch without a valid counterpart is unknown. */
     private long end(LogPart.Sound there, LogPart.Sound here, long next, long from) {
         long end = Math.max(next, Math.min(there.end(), here.end()));
         String damage = !here.damage().isEmpty()
@@ -157,7 +157,7 @@ final class BatchComparison {
         }
     }
 
-    /** Of what compaction leaves as it is. */
+    /** Compares the header fields that compaction preserves. */
     private static @Nullable String headers(BatchHeader a, BatchHeader b) {
         return a.leaderEpoch() != b.leaderEpoch()
                 ? differs("leader epoch", a.leaderEpoch(), b.leaderEpoch())

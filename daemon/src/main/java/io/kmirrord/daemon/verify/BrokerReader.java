@@ -15,14 +15,14 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads from one broker as a consumer does, one partition after the other, leader or follower: brokers answer consumers from any
- * replica since Kafka 2.4. For one caller at a time.
+ * Reads from one broker as a consumer does, one partition after the other, leader or follower: brokers serve consumers from any replica
+ * since Kafka 2.4. For one caller at a time.
  */
 final class BrokerReader implements AutoCloseable {
     private final String name;
     private final FetchSession session;
     private @Nullable TopicIdPartition present;
-    /** As last reported: a session leaves out what has not changed. */
+    /** The last reported value, because a session omits unchanged partitions. */
     private volatile long logStart = -1;
 
     private volatile long highWatermark = -1;
@@ -77,11 +77,11 @@ final class BrokerReader implements AutoCloseable {
         }
         logStart = answer.logStartOffset();
         highWatermark = answer.highWatermark();
-        // Copied, so that the memory that is shared with the copying of data is free again at once.
+        // Copied, so that the memory shared with replication is released immediately.
         ByteBuf records = answer.records();
         byte[] bytes = new byte[records.readableBytes()];
         if (bytes.length > 0) {
-            // The buffer of an answer without records is gone already.
+            // The buffer of a response without records has already been released.
             records.getBytes(records.readerIndex(), bytes);
         }
         return new LogPart(ByteBuffer.wrap(bytes), logStart, highWatermark, "");

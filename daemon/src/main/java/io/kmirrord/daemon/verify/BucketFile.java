@@ -67,7 +67,7 @@ final class BucketFile implements Closeable {
         return block;
     }
 
-    /** Passes on a bucket, block by block. After an error, what was passed on must be discarded. */
+    /** Passes on a bucket, block by block. After an error, the delivered data must be discarded. */
     void read(int index, Consumer<ByteBuffer> reader) throws IOException {
         Bucket bucket = buckets.get(index);
         if (bucket == null) {

@@ -18,7 +18,7 @@ import java.util.Map;
  *
  * @param client properties of Kafka's clients of this cluster
  * @param configs of the topics of this cluster
- * @param maxBytes of one reading
+ * @param maxBytes of one fetch
  */
 public record ClusterConnector(
         SourceClients sources,

@@ -28,7 +28,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Connections of one mirror to its source and to the brokers here. For one thread, which the calls block. */
+/** Connections of one mirror to its source and to the destination's brokers. For one thread, which the calls block. */
 final class Connections implements AutoCloseable {
     private static final String POLICY = "cleanup.policy";
 
@@ -44,8 +44,8 @@ final class Connections implements AutoCloseable {
     /**
      * Connects to nothing yet.
      *
-     * @param source closed with this, as the others
-     * @param maxBytes of one reading
+     * @param source closed with this, like the other clients
+     * @param maxBytes of one fetch
      */
     Connections(
             SourceConnection source,
@@ -58,11 +58,11 @@ final class Connections implements AutoCloseable {
         this.compaction = new SourceCompaction(admin.configs());
         this.here = here;
         this.configsHere = configsHere;
-        // No waiting for data: a broker that has none says so at once.
+        // Do not wait for data: a broker that has none responds immediately.
         this.options = new FetchOptions(0, 0, maxBytes);
     }
 
-    /** A partition in one of both clusters. */
+    /** A partition in one of the two clusters. */
     record Found(TopicIdPartition partition, ClusterMetadata.Partition metadata, long highWatermark) {}
 
     Found atSource(TopicPartition partition) throws InterruptedException {
@@ -101,7 +101,7 @@ final class Connections implements AutoCloseable {
         return source.profile().policy().refusal(topic);
     }
 
-    /** Reads at one of the source's brokers, leader or follower. */
+    /** Reads from one of the source's brokers, leader or follower. */
     ReplicaReader source(int brokerId, Found found) {
         return sourceReaders
                 .computeIfAbsent(
@@ -112,7 +112,7 @@ final class Connections implements AutoCloseable {
                 .of(found.partition());
     }
 
-    /** Reads at one of the brokers here, leader or follower. */
+    /** Reads from one of the destination's brokers, leader or follower. */
     ReplicaReader replica(int nodeId, Found found) {
         return readers.computeIfAbsent(
                         nodeId,
@@ -160,7 +160,7 @@ final class Connections implements AutoCloseable {
         return configs;
     }
 
-    /** Waits for an answer; one that fails is a {@link WireException}. */
+    /** Waits for a response; a failure is thrown as a {@link WireException}. */
     static <T> T await(CompletableFuture<T> answer) throws InterruptedException {
         try {
             return answer.get();

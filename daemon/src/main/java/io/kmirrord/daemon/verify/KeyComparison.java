@@ -78,7 +78,7 @@ final class KeyComparison {
         spill.flush();
     }
 
-    /** Returns scans that continue after what the spill holds. */
+    /** Returns scans that continue after the spill's entries. */
     private List<KeyScan> scans(VerifyPass pass) {
         List<KeyScan> scans = new ArrayList<>();
         scans.add(
@@ -178,7 +178,7 @@ final class KeyComparison {
             return problem.isEmpty() ? next.withKeysTo(table.to()) : next.hindered(problem);
         }
 
-        /** Reads what the spill lacks. Returns false if the pass was cancelled. */
+        /** Reads the records that the spill lacks. Returns false if the pass was cancelled. */
         private boolean readRemainder() throws InterruptedException {
             KeyEntry.Sink both = (log, entry) -> {
                 table.add(log, entry);
@@ -192,7 +192,7 @@ final class KeyComparison {
             return true;
         }
 
-        /** Reads what was written since the pass started, and gives lagging replicas a moment. */
+        /** Reads the records written since the pass started, and gives lagging replicas a moment. */
         private boolean readLaterRecords() throws InterruptedException {
             spill.replay(table, offset -> offset >= pass.end());
             List<KeyScan> pending = scans;

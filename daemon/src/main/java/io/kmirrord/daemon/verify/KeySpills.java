@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 final class KeySpills implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KeySpills.class);
 
-    /** Including that of the running pass. */
+    /** The maximum number of spills, including that of the running pass. */
     static final int MOST = 4;
 
     /** A spill is valid only for the same pass over the same logs. */

@@ -17,7 +17,7 @@ final class KeyTable implements KeyEntry.Sink {
     static final long NONE = -1;
 
     private static final int HEAP_SHARE = 5;
-    /** Of a map entry with its digest and an empty row. */
+    /** The size of a map entry with its digest and an empty row. */
     private static final int ENTRY_BYTES = 104;
 
     private record Digest(long high, long low) {

@@ -12,20 +12,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Part of a replica's log from an offset on, as its broker answered. Immutable.
+ * A part of a replica's log from an offset, as its broker returned it. Immutable.
  *
- * @param bytes whole batches; the first may begin below the offset
+ * @param bytes whole batches; the first may start below the offset
  * @param logStart log start offset of the replica
- * @param highWatermark of the replica: where there are no bytes, it has nothing below it either
+ * @param highWatermark of the replica; if there are no bytes, the replica has no records between the offset and it
  * @param damage why the broker cannot read this part of its log, empty if it can
  */
 record LogPart(ByteBuffer bytes, long logStart, long highWatermark, String damage) {
 
     /**
-     * Sound batches, up to the first that is damaged.
+     * The valid batches, up to the first corrupt one.
      *
-     * @param end below it the replica has nothing but these batches
-     * @param damage what is wrong with the next one, empty for nothing
+     * @param end the offset below which the replica has only these batches
+     * @param damage the problem of the next batch, empty if there is none
      */
     record Sound(List<BatchHeader> batches, long end, String damage) {
         Sound {
@@ -49,7 +49,7 @@ record LogPart(ByteBuffer bytes, long logStart, long highWatermark, String damag
     }
 
     /**
-     * Checks every batch: its checksum, and its offsets, of which the first is in no checksum.
+     * Checks every batch: its checksum, and its offsets, since the checksum does not cover the base offset.
      *
      * @param from batches that end below it are left out
      * @param until the first batch that begins at or above it ends the part
@@ -67,7 +67,7 @@ record LogPart(ByteBuffer bytes, long logStart, long highWatermark, String damag
         BatchHeader header = header(all, 0);
         while (header != null) {
             BatchHeader next = header(all, header.position() + header.sizeInBytes());
-            // Whatever offsets it names, it lies in front of the batch that holds the first offset.
+            // Regardless of its offsets, it precedes the batch that contains the first offset.
             boolean before = next != null && next.baseOffset() <= from && next.lastOffset() >= from;
             if (!before) {
                 String problem = problem(all, header, end, sound.isEmpty(), next);
@@ -87,7 +87,7 @@ record LogPart(ByteBuffer bytes, long logStart, long highWatermark, String damag
         return new Sound(sound, end, sound.isEmpty() && end == from ? "damaged: no batch can be read" : "");
     }
 
-    /** Null behind the last batch, and where there is no batch. */
+    /** Returns null after the last batch, and at a position without a batch. */
     private static @Nullable BatchHeader header(ByteBuf all, int position) {
         try {
             return position < all.readableBytes() ? RecordBatches.headerAt(all, position) : null;

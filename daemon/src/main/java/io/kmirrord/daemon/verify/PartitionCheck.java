@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the replicas of one partition, has them compared, and takes note of how far that is. For one thread. */
+/** Finds the replicas of one partition, compares them, and records the progress. For one thread. */
 final class PartitionCheck implements PartitionRun.Host {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionCheck.class);
-    /** Between two notes of how far a long comparison is. */
+    /** The interval between two progress records of a long comparison. */
     private static final Duration NOTE = Duration.ofSeconds(15);
 
     private final Verifier.Parts parts;
@@ -61,7 +61,7 @@ final class PartitionCheck implements PartitionRun.Host {
         this.newest = due.pass();
     }
 
-    /** Compares; returns false if something did not answer, which is noted and tried again later. */
+    /** Runs the comparison; returns false if a request got no response, which is recorded and retried later. */
     boolean run() throws InterruptedException {
         try {
             VerifyPass pass = compare();
@@ -73,7 +73,8 @@ final class PartitionCheck implements PartitionRun.Host {
             return true;
         } catch (WireException e) {
             if (e.category() == ErrorCategory.POSITION) {
-                // Retention overtook the pass, at the source or here: it goes on where the logs begin now.
+                // Retention overtook the pass on the source or the destination, so it continues at the current log
+                // start offsets.
                 results.put(due.record(newest, nowMs()));
                 return true;
             }
@@ -177,7 +178,7 @@ final class PartitionCheck implements PartitionRun.Host {
         pauseNanos(TimeUnit.MILLISECONDS.toNanos(ms));
     }
 
-    /** Nothing ends it but time, and the interrupt that ends the thread. */
+    /** Ends only when the time has elapsed, or by the interrupt that ends the thread. */
     private static void pauseNanos(long nanos) throws InterruptedException {
         boolean unused = new Semaphore(0).tryAcquire(nanos, TimeUnit.NANOSECONDS);
     }

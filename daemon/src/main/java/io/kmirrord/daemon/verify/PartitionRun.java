@@ -20,19 +20,19 @@ import org.jspecify.annotations.Nullable;
  * them, and for the {@link KeyComparison} that follows if compaction has left different records. For one thread, which it blocks.
  */
 final class PartitionRun {
-    /** Between two readings of what differs: a cleaner, retention or an election may pass by. */
+    /** The delay between two reads of a difference, in which a cleaner, retention or an election may finish. */
     static final long AGAIN_MS = 1_000;
-    /** Readings until two in a row must agree. */
+    /** The maximum number of reads before two consecutive ones must agree. */
     static final int READINGS = 6;
-    /** A copy that differs so often is another log: there is no use in reading it to its end. */
+    /** A mirror partition with this many differences is a different log, so it is not read to its end. */
     static final int MOST_DIFFERENCES = 100;
 
     /** Callbacks that a run needs from its caller. Every method may end it by an exception. */
     interface Host {
-        /** Lets time pass. */
+        /** Waits for the given time. */
         void pause(long ms) throws InterruptedException;
 
-        /** Waits as long as it takes to keep to the rate. */
+        /** Waits as long as the rate limit requires. */
         void readFromSource(long bytes) throws InterruptedException;
 
         /** Returns whether compaction excuses a record that only one side has. */
@@ -41,14 +41,14 @@ final class PartitionRun {
         /** Returns whether the source is known to compact the topic, so that its keys will probably be compared. */
         boolean expectsKeys() throws InterruptedException;
 
-        /** Returns whether source or copy has tiered storage. */
+        /** Returns whether the source topic or the mirror topic has tiered storage. */
         boolean isTiered() throws InterruptedException;
 
         /**
-         * Takes note of how far the pass is.
+         * Records the progress of the pass.
          *
-         * @param certain whether it must be known by now that the partition is still copied here
-         * @return whether it goes on; false once another daemon copies the partition, or none does
+         * @param certain whether to confirm now that this daemon still replicates the partition
+         * @return whether the pass continues; false once another daemon replicates the partition, or none does
          */
         boolean goesOn(VerifyPass pass, boolean certain) throws InterruptedException;
 
@@ -60,7 +60,7 @@ final class PartitionRun {
     }
 
     /**
-     * Answers for one offset.
+     * The responses for one offset.
      *
      * @param sourceBytes fetched from the source's brokers for them
      */
@@ -101,7 +101,7 @@ final class PartitionRun {
 
     /**
      * @param replicas by {@link CopyDifference#node}
-     * @param maxBytes of one reading
+     * @param maxBytes of one fetch
      * @param spill with the keys that earlier runs of the pass have read from the same replicas
      */
     PartitionRun(ReplicaReader source, Map<Integer, ReplicaReader> replicas, int maxBytes, KeySpill spill, Host host) {
@@ -113,12 +113,12 @@ final class PartitionRun {
     }
 
     /**
-     * Compares a pass.
+     * Runs a pass.
      *
-     * @param begun pass to go on with
-     * @param end an offset that source and leader have by now: their lower high watermark
-     * @return the pass, done; null if it does not go on here
-     * @throws WireException when a broker does not answer as it should; the host knows what was compared before
+     * @param begun the pass to continue
+     * @param end an offset that both the source and the leader have reached: the lower of their high watermarks
+     * @return the completed pass; null if it does not continue on this daemon
+     * @throws WireException if a broker does not respond properly; the host has the progress up to that point
      */
     @Nullable
     VerifyPass run(VerifyPass begun, long end) throws InterruptedException {
@@ -150,7 +150,7 @@ final class PartitionRun {
                 : keys.run(pass);
     }
 
-    /** Keeps what would otherwise be fetched again: the keys of a step, and the batches beyond it. */
+    /** Keeps the data that would otherwise be fetched again: the keys of a step, and the batches beyond it. */
     private void keep(VerifyPass pass, Step step) throws InterruptedException {
         List<LogPart> parts = step.parts().all();
         if (pass.excused() + step.excused() > 0 || host.expectsKeys()) {
@@ -164,7 +164,7 @@ final class PartitionRun {
         }
     }
 
-    /** From where the last of all logs begins to the end, which every replica must have reached. */
+    /** Sets the range from the highest log start offset to the end, which every replica must have reached. */
     private VerifyPass bounds(VerifyPass pass, long end) throws InterruptedException {
         Parts parts = read(end, 1);
         for (int reading = 1; parts.behind(end) != null; reading++) {
@@ -189,7 +189,7 @@ final class PartitionRun {
                         0, Math.min(destinationStart, end) - parts.source().logStart()));
     }
 
-    /** Reads again what differs, until it does so twice in the same way. */
+    /** Reads a difference again until two reads show the same result. */
     private Step confirmed(long offset) throws InterruptedException {
         Step step = step(offset);
         for (int reading = 1; reading < READINGS && !step.differences().isEmpty(); reading++) {
@@ -203,7 +203,7 @@ final class PartitionRun {
         return step;
     }
 
-    /** Compares as far as every replica has answered. */
+    /** Compares as far as every replica has returned data. */
     private Step step(long offset) throws InterruptedException {
         Parts parts = readRecords(offset);
         long next = Long.MAX_VALUE;

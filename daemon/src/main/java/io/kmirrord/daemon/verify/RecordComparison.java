@@ -12,7 +12,7 @@ import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.CloseableIterator;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the records of two sound batches with the same offsets. Pure. */
+/** Compares the records of two valid batches with the same offsets. Pure. */
 final class RecordComparison {
     private RecordComparison() {}
 
@@ -20,7 +20,7 @@ final class RecordComparison {
      * Outcome of a comparison.
      *
      * @param difference of the first record that both have and that is not equal, null if all are
-     * @param onOneSide records before it that only one of both has
+     * @param onOneSide records before it that only one side has
      */
     record Result(@Nullable String difference, long onOneSide) {}
 
@@ -56,7 +56,7 @@ final class RecordComparison {
         return records.hasNext() ? records.next() : null;
     }
 
-    /** Unpacked one by one: a batch may be large. */
+    /** Decompresses the records one by one, because a batch may be large. */
     static CloseableIterator<Record> records(ByteBuffer batch) {
         MutableRecordBatch only = MemoryRecords.readableRecords(batch.duplicate())
                 .batches()

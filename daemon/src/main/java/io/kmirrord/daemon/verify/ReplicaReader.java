@@ -10,8 +10,8 @@ interface ReplicaReader {
     /**
      * Reads at an offset.
      *
-     * @param maxBytes wanted at most; a first batch that is larger comes whole
-     * @return fails with {@link io.kmirrord.protocol.WireException}; OFFSET_OUT_OF_RANGE if the log begins above the offset
+     * @param maxBytes the maximum size; a larger first batch is returned whole
+     * @return fails with {@link io.kmirrord.protocol.WireException}; OFFSET_OUT_OF_RANGE if the log starts above the offset
      */
     CompletableFuture<LogPart> read(long offset, int maxBytes);
 

@@ -29,7 +29,7 @@ final class Results {
         this.writer = writer;
     }
 
-    /** Takes a result, which replaces the one before of the same partition. */
+    /** Adds a result, replacing the previous one of the same partition. */
     void put(StateRecord result) throws InterruptedException {
         if (gathered.isEmpty()) {
             sinceNanos = System.nanoTime();
@@ -40,7 +40,7 @@ final class Results {
         }
     }
 
-    /** Takes why a pass does not go on, unless that is recorded already. */
+    /** Records why a pass cannot continue, unless that is already recorded. */
     void hindered(VerifyPlan.Due due, VerifyPass pass, String why, long nowMs) throws InterruptedException {
         VerifyPass hindered = pass.hindered(why);
         if (!hindered.equals(due.pass())) {
@@ -49,9 +49,9 @@ final class Results {
     }
 
     /**
-     * Writes what was gathered, and waits for the acknowledgement.
+     * Writes the collected results, and waits for the acknowledgement.
      *
-     * @throws IllegalStateException when it was not written; then nothing is gathered any more
+     * @throws IllegalStateException if the write failed; the collected results are then discarded
      */
     void write() throws InterruptedException {
         List<StateRecord> records = List.copyOf(gathered.values());

@@ -35,19 +35,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the partitions that the local broker leads with their source, one after the other, on a thread of its own: those of a
- * request, the unverified ones, and those whose last comparison is older than the mirror's settings allow. How far it is stands in the state topic, so
- * that any daemon goes on from there. It reads, and never changes a partition.
+ * Compares the partitions that the local broker leads with their source, one after the other, on a thread of its own: those of a request,
+ * the unverified ones, and those whose last comparison is older than the mirror's settings allow. Its progress is stored in the state
+ * topic, so that any daemon can continue. It reads, and never changes a partition.
  */
 public final class Verifier implements StateTopic.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Verifier.class);
     /** Time between two checks for work, unless a change of the state topic triggers one. */
     private static final Duration IDLE = Duration.ofSeconds(30);
-    /** The same while something is wanted: a partition may become ready for it. */
+    /** The same while a verification is pending, since a partition may become ready for it. */
     private static final Duration SOON = Duration.ofSeconds(5);
-    /** After that others have their turn, and it is decided anew what is due. */
+    /** After this time other partitions get their turn, and the due work is determined again. */
     private static final Duration ROUND = Duration.ofMinutes(1);
-    /** Partitions in a row that could not be compared, until the mirror has to wait for the next round. */
+    /** The number of consecutive partitions that may fail to be compared before the mirror must wait for the next round. */
     private static final int MOST_FAILURES = 2;
     /** The replication lag up to which a suspect partition is verified automatically. */
     private static final Duration CAUGHT_UP = Duration.ofSeconds(10);
@@ -55,10 +55,10 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
     /**
      * Collaborators; it closes none of them.
      *
-     * @param copied asks which partitions are copied here
+     * @param copied returns the partitions that this daemon replicates
      * @param connector to the clusters
      * @param dataDir for temporary files
-     * @param meter takes the bytes that were compared, by mirror
+     * @param meter counts the bytes that were compared, by mirror
      * @param nowMs wall clock
      */
     public record Parts(
@@ -84,7 +84,7 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
                 new KeySpills(new BucketFile.Disk(parts.dataDir(), FreeSpace.OF_FILE_STORE, BucketFile.BLOCK_BYTES));
     }
 
-    /** Begins; to be called once. */
+    /** Starts the verifier; to be called once. */
     public void start() {
         parts.topic().listen(this);
         thread.start();
@@ -105,7 +105,7 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
     @Override
     public void health(Health health) {
         if (health.state() == Health.State.LOST) {
-            // What is recorded cannot be trusted any more, and nothing can be.
+            // The recorded state can no longer be trusted, and nothing more can be recorded.
             close();
         }
     }
@@ -128,7 +128,7 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
         }
     }
 
-    /** Compares what is due, for a while; returns how long the next round has time. */
+    /** Compares due partitions for a limited time; returns the delay until the next round. */
     private Duration round() throws InterruptedException {
         long nowMs = parts.nowMs().getAsLong();
         if (!Connections.await(parts.topic().read(view -> VerifyPlan.isAnythingWanted(view, nowMs)))) {
@@ -194,7 +194,7 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
         }
     }
 
-    /** Ends it, wherever it is. Idempotent, does not block. */
+    /** Stops the verifier at any point. Idempotent; does not block. */
     @Override
     public void close() {
         thread.interrupt();

@@ -62,14 +62,14 @@ final class BrokerFetcherTest {
         queue.close();
     }
 
-    /** Reads a partition for ever, writing the next batch of it whenever one was read. */
+    /** Reads a partition indefinitely, writing its next batch whenever one has been read. */
     private final class Reader implements FetchListener {
         final TopicIdPartition partition;
         final boolean endless;
         final AtomicLong next = new AtomicLong();
         final AtomicInteger failures = new AtomicInteger();
 
-        /** Of the fetch at an offset. */
+        /** The maximum size of the fetch at an offset. */
         LongToIntFunction maxBytes = offset -> 1000;
 
         boolean caughtUp;
@@ -162,7 +162,7 @@ final class BrokerFetcherTest {
     }
 
     @Test
-    void oneFailedRequestIsMendedUnseenAndASecondInARowIsTold() {
+    void oneFailedRequestIsRetriedSilentlyAndASecondInARowIsReported() {
         Reader reader = new Reader(COLD, false);
         source.failNext(1);
         reader.start();
@@ -238,7 +238,7 @@ final class BrokerFetcherTest {
     }
 
     @Test
-    void whatIsStoppedIsNotToldAndItsAnswerIsGivenBack() {
+    void aStoppedTargetIsNotNotifiedAndItsResponseIsReleased() {
         Reader reader = new Reader(COLD, false);
         reader.start();
         await(() -> source.fetched().contains(Set.of(COLD)));

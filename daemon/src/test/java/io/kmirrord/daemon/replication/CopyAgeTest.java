@@ -11,7 +11,7 @@ final class CopyAgeTest {
     private final CopyAge age = new CopyAge(-1);
 
     @Test
-    void aLevelCopyAgesFromTheSourcesLastAnswerOn() {
+    void aCaughtUpPartitionAgesFromTheSourcesLastResponse() {
         assertThat(age.lagMs(1_000, QUIET_MS)).isEqualTo(-1);
         age.answered(50, 50, 1_000);
         assertThat(age.lagMs(1_500, QUIET_MS)).as("the source answers").isZero();
@@ -21,17 +21,17 @@ final class CopyAgeTest {
     }
 
     @Test
-    void aBusyCopyIsAsOldAsTheNewestEndThatItReached() {
+    void aBusyPartitionIsAsOldAsTheNewestEndOffsetThatItReached() {
         age.answered(0, 0, 0);
         for (int second = 1; second <= 300; second++) {
-            // It never sees the source without records that it has not: each answer brings as many as were appended.
+            // The partition is never fully caught up: each response reports as many new records as were appended.
             age.answered(1_000L * second, 1_000L * (second - 1), 1_000L * second);
             assertThat(age.lagMs(1_000L * second, QUIET_MS)).isEqualTo(1_000);
         }
     }
 
     @Test
-    void aCopyThatFallsBehindForLongIsMeasuredWithinAFewPercent() {
+    void aLongLagIsMeasuredWithinAFewPercent() {
         age.answered(0, 0, 0);
         for (int second = 1; second <= 100_000; second++) {
             age.answered(second, 0, 1_000L * second);
@@ -44,7 +44,7 @@ final class CopyAgeTest {
     }
 
     @Test
-    void aCopyThatIsTornOutOfItsFirstRunWasNeverLevel() {
+    void aPartitionInterruptedDuringItsFirstCatchUpWasNeverCaughtUp() {
         age.answered(1_000, 10, 1_000);
         age.reached(900);
         assertThat(age.lagMs(60_000, QUIET_MS)).isEqualTo(-1);

@@ -39,7 +39,7 @@ import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 
-/** Copies of two partitions from a source in memory through a bridge in memory. */
+/** Replicates two partitions from an in-memory source through an in-memory bridge. */
 abstract class CopyFixture {
     static final Duration DEADLINE = Duration.ofSeconds(20);
     static final UUID ID = new UUID(1, 2);
@@ -55,7 +55,7 @@ abstract class CopyFixture {
     final AtomicLong fetched = new AtomicLong();
     final AtomicLong metered = new AtomicLong();
     final AtomicLong refreshes = new AtomicLong();
-    /** Of the source, to be completed by the test; none unless it is silent. */
+    /** The source's pending responses, which the test completes; empty unless the source is silent. */
     final List<CompletableFuture<Void>> answers = new CopyOnWriteArrayList<>();
 
     volatile boolean silent;

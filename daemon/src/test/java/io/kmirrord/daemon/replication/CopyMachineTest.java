@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Plays events to a partition mirror and looks at state, effects and reason. */
+/** Feeds events to the replication state machine and checks the state, effects and reason. */
 final class CopyMachineTest {
     private static final Limits LIMITS =
             new Limits(2, 1000, new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10)), 3, 1 << 20);
@@ -94,7 +94,7 @@ final class CopyMachineTest {
     }
 
     @Test
-    void beginsWhenLedHereAndTheSourceHasALeader() {
+    void startsWhenLedLocallyAndTheSourceHasALeader() {
         reportSource(null);
         assertThat(state.phase()).isEqualTo(CopyPhase.WAITING);
         assertThat(effects).isEmpty();
@@ -104,7 +104,7 @@ final class CopyMachineTest {
     }
 
     @Test
-    void anEmptyLogIsFetchedFromItsEndAtOnce() {
+    void anEmptyLogIsFetchedFromItsEndImmediately() {
         reportSource(SOURCE);
         begun(0, 0, 0, -1);
         assertThat(state.phase()).isEqualTo(CopyPhase.COPYING);
@@ -155,7 +155,7 @@ final class CopyMachineTest {
 
     @Test
     @DisplayName("Diverged log end: the end offset of a lower epoch is no common tail")
-    void epochAndEndMustBothFit() {
+    void epochAndEndOffsetMustBothMatch() {
         reportSource(SOURCE);
         begun(0, 100, 100, 4);
         play(new CopyEvent.TailChecked(attempt(), 3, 100, Tail.ABSENT));
@@ -168,7 +168,7 @@ final class CopyMachineTest {
     }
 
     @Test
-    void appendsExactlyWhatCameAndFetchesOnMeanwhile() {
+    void appendsExactlyTheFetchedBatchesAndKeepsFetching() {
         mirroring();
         fetched(149, 5, 300);
         assertThat(effects)
@@ -197,7 +197,7 @@ final class CopyMachineTest {
     }
 
     @Test
-    void anAnswerWithoutDataLetsTheFetchGoOn() {
+    void theFetchContinuesAfterAResponseWithoutData() {
         mirroring();
         play(new CopyEvent.Fetched(attempt(), null, 100, 0));
         assertThat(effects).containsExactly(progressed(100));
@@ -205,7 +205,7 @@ final class CopyMachineTest {
     }
 
     @Test
-    void nothingIsAppendedBehindTombstonesThatMayBeMissing() {
+    void nothingIsAppendedAfterTombstonesThatMayBeMissing() {
         mirroring();
         play(new CopyEvent.TombstonesMissed(attempt(), 100));
         assertThat(effects)
@@ -269,7 +269,7 @@ final class CopyMachineTest {
 
     @Test
     @DisplayName("Source data loss: a source that ends below the copy fails the partition and nothing is touched")
-    void theSourcesLossIsNotCopied() {
+    void dataLossOnTheSourceIsNotReplicated() {
         mirroring();
         play(new CopyEvent.SourceFailed(attempt(), Errors.OFFSET_OUT_OF_RANGE, "x"));
         assertThat(effects).containsExactly(new CopyEffect.StopFetch(), new CopyEffect.ListOffsets(attempt(), 5));
@@ -289,7 +289,7 @@ final class CopyMachineTest {
     @Test
     @DisplayName(
             "Source data loss: a source that was emptied, and maybe written to again, has lost data: no election does that")
-    void aSourceThatHoldsNothingOfTheCopyLostIt() {
+    void aSourceWithNoneOfTheReplicatedRecordsHasLostItsData() {
         reportSource(SOURCE);
         begun(20, 100, 100, 4);
         play(new CopyEvent.TailChecked(attempt(), 4, 20, Tail.ABSENT));
@@ -316,7 +316,7 @@ final class CopyMachineTest {
 
     @Test
     @DisplayName("Two writers: a dead token begins again at what the leader has, with a back-off when that repeats")
-    void twoDaemonsDoNotKillEachOthersTokenForEver() {
+    void twoDaemonsDoNotInvalidateEachOthersTokenIndefinitely() {
         mirroring();
         fetched(149, 5, 10);
         refused(Operation.APPEND, ErrorCode.TOKEN_DEAD);
@@ -330,7 +330,7 @@ final class CopyMachineTest {
     }
 
     @Test
-    void aSuccessfulAppendEndsTheRowOfFailures() {
+    void aSuccessfulAppendResetsTheConsecutiveFailures() {
         mirroring();
         fetched(149, 5, 10);
         refused(Operation.APPEND, ErrorCode.DISK_LOW);
@@ -344,7 +344,7 @@ final class CopyMachineTest {
     }
 
     @Test
-    void aForeignEpochMayBeOurOwnOldViewOfTheSource() {
+    void aForeignEpochMayBeDueToStaleSourceMetadata() {
         reportSource(SOURCE);
         refused(Operation.BEGIN, ErrorCode.FOREIGN_WRITE);
         assertThat(state.phase()).isEqualTo(CopyPhase.WAITING);
@@ -385,7 +385,7 @@ final class CopyMachineTest {
     }
 
     @Test
-    void failuresOfOtherKindsDoNotMakeADoubtFinal() {
+    void otherFailuresDoNotExhaustTheRetriesForSuspectedCorruption() {
         reportSource(SOURCE);
         for (int i = 0; i < 10; i++) {
             play(new CopyEvent.Unanswered(attempt(), Operation.BEGIN, "no bridge"));
@@ -396,7 +396,7 @@ final class CopyMachineTest {
     }
 
     @Test
-    void aLogThatStartsInsideABatchIsToldItsStartAgain() {
+    void theStartOffsetOfALogThatStartsInsideABatchIsSetAgain() {
         reportSource(SOURCE);
         begun(40, 40, 40, -1);
         play(new CopyEvent.Fetched(attempt(), new BatchRange(37, 44, 45, 5, 5, 100, 1), 90, 40));
@@ -407,7 +407,7 @@ final class CopyMachineTest {
     }
 
     @Test
-    void anObstacleIsReported() {
+    void aBlockerIsReported() {
         mirroring();
         Failure blocker = new Failure(FailureCode.SOURCE_TOPIC_RECREATED, "another topic id");
         play(new CopyEvent.SourceChanged(new SourceStatus(SOURCE, blocker)));
@@ -418,7 +418,7 @@ final class CopyMachineTest {
     }
 
     @Test
-    void anOldMessageFormatFailsAndSaysWhatToDo() {
+    void anOldMessageFormatFailsWithARemedy() {
         mirroring();
         play(new CopyEvent.Unusable(attempt(), FailureCode.OLD_MESSAGE_FORMAT, "message format 1"));
         assertThat(state.phase()).isEqualTo(CopyPhase.ENDED);
@@ -427,7 +427,7 @@ final class CopyMachineTest {
     }
 
     @Test
-    void tooLargeForTheSegmentFailsAndSaysWhatToDo() {
+    void aBatchTooLargeForTheSegmentFailsWithARemedy() {
         mirroring();
         fetched(149, 5, 10);
         refused(Operation.APPEND, ErrorCode.TOO_LARGE);

@@ -9,7 +9,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Copies from a source behind a long line: read ahead, with answers out of order. */
+/** Replicates from a source over a high-latency link, with read-ahead and out-of-order responses. */
 final class FarSourceTest extends CopyFixture {
     private static final int BATCHES = 3_000;
     private static final long END = 5L * BATCHES;
@@ -20,7 +20,7 @@ final class FarSourceTest extends CopyFixture {
     }
 
     @Test
-    void everyByteArrivesOnceAndEveryBufferIsGivenBack() {
+    void everyByteArrivesOnceAndEveryBufferIsReleased() {
         byte[] first = fill(P0, 0, BATCHES, 3);
         byte[] second = fill(P1, 0, BATCHES / 10, 3);
         view(ID, 3);
@@ -40,7 +40,7 @@ final class FarSourceTest extends CopyFixture {
         byte[] all = fill(P0, 0, BATCHES, 3);
         view(ID, 3);
         long begun = System.nanoTime();
-        // After a second without fetches, as much is free at once.
+        // After a second without fetches, a second's worth of bytes is available immediately.
         pace.of("m").limit(all.length / 2);
         led(P0, 13);
         await(() -> bridge.log(P0).end() == END);
@@ -51,7 +51,7 @@ final class FarSourceTest extends CopyFixture {
     }
 
     @Test
-    void littleSpareMemoryNeverStopsACopy() {
+    void littleSpareMemoryNeverStopsReplication() {
         for (int slices = 0; slices < 4; slices++) {
             source.spare(slices);
             long from = slices * END;
@@ -77,7 +77,7 @@ final class FarSourceTest extends CopyFixture {
     }
 
     @Test
-    void goesOnAtTheEndThatTheLeaderHasWhenTheTokenDies() {
+    void continuesAtTheLeadersEndOffsetWhenTheTokenIsInvalidated() {
         byte[] all = fill(P0, 0, BATCHES, 3);
         bridge.rule(request -> {
             if (request instanceof Request.Append append
@@ -95,7 +95,7 @@ final class FarSourceTest extends CopyFixture {
     }
 
     @Test
-    void whatAReadIsRefusedForTheOrdinaryFetchReports() {
+    void theOrdinaryFetchReportsWhyAReadAheadWasRejected() {
         fill(P0, 0, BATCHES, 3);
         bridge.rule(request -> {
             if (request instanceof Request.Append append && append.expectedEndOffset() > END / 2) {

@@ -17,7 +17,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
-/** Tests which parts of a source's answer are believed. */
+/** Tests which parts of a source's response are trusted. */
 final class FetchedEventsTest {
     private static final FetchPosition FROM_100 =
             new FetchPosition(new TopicIdPartition(new Uuid(1, 2), 0, "orders"), 100, 5, 5, 1_000);
@@ -38,7 +38,7 @@ final class FetchedEventsTest {
     }
 
     @Test
-    void recordsThatBecameReadableDuringTheFetchLieAboveTheHighWatermarkItTells() {
+    void recordsThatBecameReadableDuringTheFetchAreAboveTheReportedHighWatermark() {
         CopyEvent event = event(104, FakeBatch.of(100, 4, 5), FakeBatch.of(104, 1, 5));
 
         assertThat(event)
@@ -51,7 +51,7 @@ final class FetchedEventsTest {
     }
 
     @Test
-    void aJumpAboveTheHighWatermarkIsNotBelieved() {
+    void aJumpAboveTheHighWatermarkIsNotTrusted() {
         assertThat(event(200, FakeBatch.of(4_000, 50, 5))).isInstanceOfSatisfying(CopyEvent.Unusable.class, event -> {
             assertThat(event.code()).isEqualTo(FailureCode.CORRUPT_DATA);
             assertThat(event.message()).contains("jump to offset 4050, above the high watermark 200");
@@ -61,13 +61,13 @@ final class FetchedEventsTest {
     }
 
     @Test
-    void aJumpBelowTheHighWatermarkIsWhatCompactionLeft() {
+    void aJumpBelowTheHighWatermarkIsAttributedToCompaction() {
         assertThat(event(5_000, FakeBatch.of(100, 4, 5), FakeBatch.of(4_000, 50, 5)))
                 .isInstanceOf(CopyEvent.Fetched.class);
     }
 
     @Test
-    void aBatchThatBeginsBelowTheOffsetAskedForIsNoJump() {
+    void aBatchThatStartsBelowTheFetchOffsetIsNotAJump() {
         assertThat(event(101, FakeBatch.of(90, 20, 5))).isInstanceOf(CopyEvent.Fetched.class);
     }
 
@@ -80,7 +80,7 @@ final class FetchedEventsTest {
     }
 
     @Test
-    void soMayThoseThatItRemovedFromInsideABatch() {
+    void recordsCompactedFromInsideABatchMayHaveBeenTombstones() {
         byte[] bytes = FakeBatch.of(100, 4, 5).bytes();
         int recordCount = 57;
         ByteBuffer.wrap(bytes).putInt(recordCount, 3);

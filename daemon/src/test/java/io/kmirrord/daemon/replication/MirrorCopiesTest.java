@@ -28,10 +28,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
-/** The copies of a mirror between a source and a bridge in memory. */
+/** Tests the replication of a mirror's partitions between an in-memory source and bridge. */
 final class MirrorCopiesTest extends CopyFixture {
     @Test
-    void theLastBatchIsComparedBeforeTheCopyGoesOn() {
+    void theLastBatchIsComparedBeforeReplicationContinues() {
         fill(P0, 0, 2, 3);
         view(ID, 5);
         led(P0, 15);
@@ -105,7 +105,7 @@ final class MirrorCopiesTest extends CopyFixture {
     }
 
     @Test
-    void withoutIdsNothingIsAppendedThatDoesNotFollowWhatIsHere() {
+    void withoutIdsOnlyDataThatContinuesTheLocalLogIsAppended() {
         tail = tail(Tail.ABSENT, FakeBatch.of(0, 1, 3));
         byte[] old = copiedWithoutIds();
         fill(P0, 20, 1, 3);
@@ -127,7 +127,7 @@ final class MirrorCopiesTest extends CopyFixture {
     }
 
     @Test
-    void aRightThatIsTakenAwayBetweenTheDataAndItsProofFailsByItsName() {
+    void aPermissionRevokedBetweenFetchAndValidationIsReportedByName() {
         tail = tail(Tail.ABSENT, FakeBatch.of(0, 1, 3));
         copiedWithoutIds();
         tail = CompletableFuture.failedFuture(
@@ -140,7 +140,7 @@ final class MirrorCopiesTest extends CopyFixture {
     }
 
     @Test
-    void withoutIdsDataBehindAGapIsAppendedThoughNothingProvesIt() {
+    void withoutIdsDataAfterAGapIsAppendedWithoutValidation() {
         tail = tail(Tail.ABSENT, FakeBatch.of(0, 5, 3));
         copiedWithoutIds();
         source.logStart(name(P0), 20);
@@ -149,14 +149,14 @@ final class MirrorCopiesTest extends CopyFixture {
     }
 
     @Test
-    void anObstacleFromBeforeTheStartIsBelievedOnlyAfterTheSourceWasAskedAnew() {
+    void aBlockerFromBeforeTheStartIsTrustedOnlyAfterAMetadataRefresh() {
         UUID other = new UUID(3, 4);
         byte[] all = fill(P0, 0, 10, 3);
         silent = true;
         view(other, 3);
         led(P0, 13);
         await(() -> answers.size() == 1);
-        // The answer to a question from before the start.
+        // The response to a request from before the start.
         view(other, 4);
         view(ID, 3);
         await(() -> bridge.log(P0).end() == 50);
@@ -173,7 +173,7 @@ final class MirrorCopiesTest extends CopyFixture {
     }
 
     @Test
-    void aTopicThatHasRemoteStorageHereFailsUntilItHasNoneAnyMore() {
+    void aTopicWithRemoteStorageOnTheDestinationFailsUntilThatIsDisabled() {
         fill(P0, 0, 10, 3);
         view(ID, 3);
         led(P0, 13);
@@ -189,7 +189,7 @@ final class MirrorCopiesTest extends CopyFixture {
     }
 
     @Test
-    void copiesEveryByteOnceAndGivesTheBuffersBack() {
+    void replicatesEveryByteOnceAndReleasesTheBuffers() {
         byte[] all = fill(P0, 0, 200, 3);
         view(ID, 3);
         led(P0, 13);
@@ -201,7 +201,7 @@ final class MirrorCopiesTest extends CopyFixture {
     }
 
     @Test
-    void goesOnAtTheEndThatTheLeaderHasWhenTheTokenDies() {
+    void continuesAtTheLeadersEndOffsetWhenTheTokenIsInvalidated() {
         byte[] all = fill(P0, 0, 200, 3);
         bridge.rule(request -> {
             if (request instanceof Request.Append append
@@ -256,7 +256,7 @@ final class MirrorCopiesTest extends CopyFixture {
     }
 
     @Test
-    void aSourceThatAnswersAsAnotherClusterFailsAndTouchesNothing() {
+    void aSourceWithAnotherClusterIdFailsAndChangesNothing() {
         fill(P0, 0, 10, 3);
         view(ID, 3);
         CopyRunner.Target target =
@@ -288,7 +288,7 @@ final class MirrorCopiesTest extends CopyFixture {
     }
 
     @Test
-    void anotherTopicIdAtTheSourceFailsAndTouchesNothing() {
+    void anotherTopicIdOnTheSourceFailsAndChangesNothing() {
         fill(P0, 0, 10, 3);
         view(new UUID(9, 9), 3);
         led(P0, 13);
@@ -297,7 +297,7 @@ final class MirrorCopiesTest extends CopyFixture {
     }
 
     @Test
-    void stoppedItAppendsNoMoreAndAnotherGoesOnAtTheEnd() {
+    void aStoppedRunnerAppendsNothingAndANewOneContinuesAtTheEnd() {
         view(ID, 3);
         led(P0, 13);
         fill(P0, 0, 10, 3);
@@ -325,9 +325,9 @@ final class MirrorCopiesTest extends CopyFixture {
         await(() -> source.openSlices() == 0);
     }
 
-    /** Else the counters of a mirror that was deleted would begin anew with its last append. */
+    /** Otherwise the last append of a deleted mirror would recreate its counters. */
     @Test
-    void anAppendThatEndsAfterTheCopiesWereClosedIsNotCounted() {
+    void anAppendThatCompletesAfterCloseIsNotCounted() {
         bridge.rule(request -> {
             if (request instanceof Request.Append) {
                 queue.post(copies::close);

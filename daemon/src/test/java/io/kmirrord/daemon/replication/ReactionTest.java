@@ -8,7 +8,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The two tables. */
+/** Tests the two mappings from error codes to reactions. */
 final class ReactionTest {
 
     @ParameterizedTest

@@ -18,7 +18,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
-/** Reads at guessed offsets, whose answers come in any order, give the copy the source's bytes once each and in order. */
+/** Tests that reads at estimated offsets, with responses in any order, deliver the source's bytes exactly once and in order. */
 final class ReadAheadTest {
     private static final TopicIdPartition PARTITION = new TopicIdPartition(new Uuid(1, 1), 0, "orders");
     private static final int EPOCH = 3;
@@ -54,7 +54,7 @@ final class ReadAheadTest {
         return bytes;
     }
 
-    /** Copies the log with some reads at once, answered in a random order; returns how many bytes were read. */
+    /** Replicates the log with several concurrent reads that complete in random order; returns the number of bytes read. */
     private long copyAll(Random random, int atOnce, int readBytes) {
         ByteArrayOutputStream copy = new ByteArrayOutputStream();
         FetchedPartition first = answer(at(0, EPOCH));
@@ -109,7 +109,7 @@ final class ReadAheadTest {
     }
 
     @Test
-    void everyByteOnceWhateverTheSizesAreAndInWhicheverOrderTheAnswersCome() {
+    void everyByteIsDeliveredOnceForAnySizesAndResponseOrder() {
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);
             log.clear();
@@ -129,7 +129,7 @@ final class ReadAheadTest {
     }
 
     @Test
-    void littleIsReadTwiceWhereBatchesAreAlike() {
+    void littleIsReadTwiceWhenBatchSizesAreSimilar() {
         for (int i = 0; i < 2_000; i++) {
             log.add(new FakeBatch(i * 10L, 10, EPOCH, 39, (byte) 2));
         }
@@ -138,7 +138,7 @@ final class ReadAheadTest {
     }
 
     @Test
-    void whatIsMissingIsRequestedWithRoomForAWholeBatch() {
+    void aMissingRangeIsRequestedWithRoomForAWholeBatch() {
         for (int i = 0; i < 100; i++) {
             log.add(new FakeBatch(i * 10L, 10, EPOCH, 39, (byte) 2));
         }
@@ -171,7 +171,7 @@ final class ReadAheadTest {
     }
 
     @Test
-    void damagedAnswersAreLeftToTheCaller() {
+    void corruptResponsesAreLeftToTheCaller() {
         log.add(FakeBatch.of(0, 5, EPOCH));
         log.add(FakeBatch.of(5, 5, EPOCH));
         assertThat(ReadAhead.sound(answer(at(0, EPOCH)))).isTrue();

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.protocol.FetchTiming;
 import org.junit.jupiter.api.Test;
 
-/** Sizes and numbers of reads by round trip, rate and what copies wait for. */
+/** Tests how the size and number of reads depend on the round trip, the throughput and waiting partitions. */
 final class ReadWindowTest {
     private static final int MIB = 1 << 20;
 
-    /** An answer of 1 MiB. */
+    /** A response of 1 MiB. */
     private static FetchTiming timing(double roundTripMs, double bytesPerSecond) {
         long first = (long) (roundTripMs * 1e6);
         return new FetchTiming(first, first + (long) (MIB * 1e9 / bytesPerSecond));
@@ -25,7 +25,7 @@ final class ReadWindowTest {
     }
 
     @Test
-    void aFewPartitionsAreReadAheadOnceTheLineIsMeasured() {
+    void aFewPartitionsAreReadAheadOnceTheLinkIsMeasured() {
         assertThat(line(0.5, 300e6).admits(0)).as("one machine").isTrue();
         assertThat(line(20, 100e6).admits(15)).isTrue();
         assertThat(line(20, 100e6).admits(16)).as("ordinary fetches do as well").isFalse();
@@ -64,7 +64,7 @@ final class ReadWindowTest {
     }
 
     @Test
-    void thereAreMoreReadsWhileCopiesWaitUntilAnswersComeLate() {
+    void readsIncreaseWhilePartitionsWaitUntilResponsesAreDelayed() {
         ReadWindow window = line(100, 100e6);
         for (int i = 0; i < 10; i++) {
             window = window.arrived(timing(110, 100e6), MIB, true, 0);
@@ -84,7 +84,7 @@ final class ReadWindowTest {
         assertThat(window.reads()).isEqualTo(64);
     }
 
-    /** Returns how many reads there are in the end, if each gets its share of a line and copies take all. */
+    /** Returns the final number of reads if each gets its share of a link and replication consumes all data. */
     private static int settled(double line, double connection) {
         ReadWindow window = line(100, Math.min(line, connection));
         for (int i = 0; i < 20_000; i++) {
@@ -95,7 +95,7 @@ final class ReadWindowTest {
     }
 
     @Test
-    void aFullLineGetsNoMoreReads() {
+    void aSaturatedLinkGetsNoMoreReads() {
         assertThat(settled(5e6, 5e6)).as("thin").isBetween(2, 5);
         assertThat(settled(10e6, 10e6)).isBetween(2, 5);
         assertThat(settled(100e6, 20e6)).as("10 reads fill it").isBetween(10, 40);
@@ -103,7 +103,7 @@ final class ReadWindowTest {
     }
 
     @Test
-    void aFailureHalvesTheReadsForLong() {
+    void aFailureHalvesTheReadsForALongTime() {
         ReadWindow window = line(100, 100e6);
         for (int i = 0; i < 12; i++) {
             window = window.arrived(timing(100, 100e6), MIB, true, 0);
@@ -134,7 +134,7 @@ final class ReadWindowTest {
     }
 
     @Test
-    void aThinLineIsFullAnyway() {
+    void aLowBandwidthLinkIsAlreadySaturated() {
         assertThat(line(100, 1e6).worthwhile(16 << 10, MIB))
                 .as("small socket buffers")
                 .isTrue();

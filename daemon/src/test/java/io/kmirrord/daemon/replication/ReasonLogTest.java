@@ -9,7 +9,7 @@ final class ReasonLogTest {
     private final ReasonLog log = new ReasonLog();
 
     @Test
-    void aSourceThatStaysAwayIsTwoLinesAPartition() {
+    void aSourceThatStaysUnreachableLogsTwoLinesPerPartition() {
         int lines = 0;
         for (int attempt = 1; attempt <= 1_000; attempt++) {
             lines += log.isNews("tries again: source broker 1 is unreachable", attempt) ? 1 : 0;
@@ -19,7 +19,7 @@ final class ReasonLogTest {
     }
 
     @Test
-    void theNextTroubleIsLoggedAgain() {
+    void theNextFailureIsLoggedAgain() {
         assertThat(log.isNews("tries again", 1)).isTrue();
         assertThat(log.isNews("goes on at offset 7", 0)).isTrue();
         assertThat(log.isNews("tries again", 1)).isTrue();

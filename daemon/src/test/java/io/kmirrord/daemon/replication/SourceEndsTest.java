@@ -8,11 +8,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** The end of the source's log is known whatever the fetches do: a failover is decided by it. */
+/** Tests that the source's end offset is known regardless of the fetches, because failover decisions depend on it. */
 final class SourceEndsTest extends CopyFixture {
-    /** A copy that begins again at the same offset asks the session for what it has: the source does not say it again. */
+    /** Replication that restarts at the same offset uses the offsets cached by the session, because the source does not repeat them. */
     @Test
-    void anIdleCopyThatBeginsAgainKnowsTheSourcesEnd() {
+    void anIdlePartitionThatRestartsKnowsTheSourcesEndOffset() {
         fill(P0, 0, 2, 3);
         view(ID, 5);
         led(P0, 15);
@@ -28,7 +28,7 @@ final class SourceEndsTest extends CopyFixture {
     }
 
     @Test
-    void theSourcesEndIsKnownWhileAFetchTakesLong() {
+    void theSourcesEndOffsetIsKnownDuringASlowFetch() {
         fill(P0, 0, 2, 3);
         view(ID, 5);
         led(P0, 15);
@@ -60,9 +60,9 @@ final class SourceEndsTest extends CopyFixture {
         assertThat(bridge.log(P0).end()).isEqualTo(10);
     }
 
-    /** Nothing of it has to be compared at the source before it copies again. */
+    /** An empty partition needs no comparison with the source before replication resumes. */
     @Test
-    void anEmptyCopyThatBeginsAgainRemembersWhatTheSourceHad() {
+    void anEmptyPartitionThatRestartsRemembersTheSourcesEndOffset() {
         source.stall();
         fill(P0, 0, 2, 3);
         view(ID, 5);

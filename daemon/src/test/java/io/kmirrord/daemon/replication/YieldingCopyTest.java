@@ -7,7 +7,7 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Copies under a limit for clients that lets almost nothing pass, with ordinary fetches and with reads ahead. */
+/** Replicates under a very low rate limit that protects clients, with ordinary fetches and with read-ahead. */
 final class YieldingCopyTest extends CopyFixture {
     private static final int BATCHES = 3_000;
     private static final long END = 5L * BATCHES;

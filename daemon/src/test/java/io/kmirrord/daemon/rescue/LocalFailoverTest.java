@@ -106,7 +106,7 @@ final class LocalFailoverTest {
     }
 
     @Test
-    void otherMirrorsAndTopicsAreLeftAlone() throws SettingsException {
+    void otherMirrorsAndTopicsAreNotChanged() throws SettingsException {
         assertThat(run("--failover north --yes f")).isEqualTo(LocalFailover.REJECTED);
         assertThat(lines.get(0)).contains("'north'", "[west]");
         assertThat(run("--failover west --topics bill.* --yes f")).isEqualTo(LocalFailover.STILL_FENCED);

@@ -122,7 +122,7 @@ final class SalvageInventoryTest {
     }
 
     @Test
-    void atItsStartItAnnouncesWhatLiesThereAndForgetsWhatDoesNot() throws IOException {
+    void atStartupExistingSalvagesAreAnnouncedAndMissingOnesAreRemoved() throws IOException {
         SalvageManifest present = save(1);
         SalvageManifest gone = save(2);
         SalvageManifest ofAnother = save(3);
@@ -136,7 +136,7 @@ final class SalvageInventoryTest {
     }
 
     @Test
-    void whatIsSavedIsAnnouncedAndWhatWasAnnouncedIsNotWrittenAgain() throws IOException {
+    void newSalvagesAreAnnouncedAndAnnouncedOnesAreNotRewritten() throws IOException {
         start();
         SalvageManifest one = save(1);
         inventory.saved(one);
@@ -167,7 +167,7 @@ final class SalvageInventoryTest {
     }
 
     @Test
-    void anAnnouncementThatFailsIsRepeated() throws IOException {
+    void aFailedAnnouncementIsRetried() throws IOException {
         SalvageManifest one = save(1);
         topic.refuse(new StateTopicException(StateTopicException.Reason.TIMEOUT, "no leader"));
         start();
@@ -177,7 +177,7 @@ final class SalvageInventoryTest {
     }
 
     @Test
-    void whatIsAskedIsDeletedAndForgottenAndTheOutcomeSaysSo() throws IOException {
+    void requestedSalvagesAreDeletedUnlistedAndReportedInTheOutcome() throws IOException {
         SalvageManifest one = save(1);
         SalvageManifest two = save(2);
         start();
@@ -197,10 +197,10 @@ final class SalvageInventoryTest {
     }
 
     @Test
-    void whatCannotBeDeletedIsNamed() throws IOException {
+    void aSalvageThatCannotBeDeletedIsNamed() throws IOException {
         SalvageManifest one = save(1);
         Path file = Path.of(one.value().path());
-        // A folder in the place of the draft that a deletion begins with; root may do all else.
+        // A folder in place of the draft that a deletion starts with; no other obstacle stops root.
         Files.createDirectories(
                 file.resolveSibling(file.getFileName() + ".manifest.4.tmp").resolve("full"));
         start();

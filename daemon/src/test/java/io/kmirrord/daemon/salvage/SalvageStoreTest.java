@@ -106,7 +106,7 @@ final class SalvageStoreTest {
     }
 
     @Test
-    void theManifestSaysWhatLiesThereAndWhy() throws IOException {
+    void theManifestDescribesTheSavedRecordsAndTheReason() throws IOException {
         SalvageStore store = store(4);
         SalvageManifest made = save(store, 7);
         assertThat(made.key().mirror()).isEqualTo("west");
@@ -132,7 +132,7 @@ final class SalvageStoreTest {
     }
 
     @Test
-    void whatWasSavedIsNeverWrittenTo() throws IOException {
+    void aSealedSalvageIsNeverOverwritten() throws IOException {
         SalvageStore store = store(4);
         SalvageManifest first = save(store, 7);
         SalvageManifest second = save(store, 7);
@@ -141,7 +141,7 @@ final class SalvageStoreTest {
     }
 
     @Test
-    void aDraftThatIsGivenUpLeavesNothing() throws IOException {
+    void anAbandonedDraftLeavesNoFiles() throws IOException {
         SalvageStore store = store(4);
         try (SalvageDraft draft = store.open(subject(7), 10)) {
             draft.append(bytes("half"), 1, 1);
@@ -153,7 +153,7 @@ final class SalvageStoreTest {
 
     /** Each state in which a crash can leave the folder. */
     @Test
-    void whatACrashLeftIsNoSalvageAndIsRemovedByTheNextOne() throws IOException {
+    void crashLeftoversAreNotListedAndAreRemovedByTheNextSalvage() throws IOException {
         SalvageManifest whole = save(store(4), 1);
         Path folder = base.resolve("salvage/west/orders-3");
         Files.writeString(folder.resolve("17-12-2.log.4.tmp"), "while data are written");
@@ -176,7 +176,7 @@ final class SalvageStoreTest {
     }
 
     @Test
-    void aDraftOfThisDaemonIsNoLeftover() throws IOException {
+    void aDraftOfThisDaemonIsNotALeftover() throws IOException {
         SalvageStore store = store(4);
         try (SalvageDraft draft = store.open(subject(7), 10)) {
             draft.append(bytes("half"), 1, 1);
@@ -189,7 +189,7 @@ final class SalvageStoreTest {
     }
 
     @Test
-    void nodesThatShareAFolderSeeTheirOwn() throws IOException {
+    void nodesThatShareAFolderSeeOnlyTheirOwnSalvages() throws IOException {
         SalvageManifest one = save(store(4), 7);
         SalvageManifest two = save(store(5), 8);
         assertThat(store(4).list()).containsExactly(one);
@@ -197,7 +197,7 @@ final class SalvageStoreTest {
     }
 
     @Test
-    void whatIsNotWholeIsNotListed() throws IOException {
+    void anIncompleteSalvageIsNotListed() throws IOException {
         SalvageManifest cutOff = save(store(4), 7);
         Files.writeString(Path.of(cutOff.value().path()), "first");
         SalvageManifest torn = save(store(4), 8);
@@ -206,7 +206,7 @@ final class SalvageStoreTest {
     }
 
     @Test
-    void deletingTakesDataAndManifest() throws IOException {
+    void deletionRemovesDataAndManifest() throws IOException {
         SalvageStore store = store(4);
         SalvageManifest one = save(store, 7);
         SalvageManifest two = save(store, 8);
@@ -217,7 +217,7 @@ final class SalvageStoreTest {
     }
 
     @Test
-    void whatDoesNotFitIsRefusedBeforeAnythingIsWritten() throws IOException {
+    void aSalvageThatDoesNotFitIsRejectedBeforeAnythingIsWritten() throws IOException {
         free.set(SalvageDisk.RESERVE_BYTES + 99);
         assertThatThrownBy(() -> store(4).open(subject(7), 100))
                 .isInstanceOf(SalvageException.class)
@@ -228,7 +228,7 @@ final class SalvageStoreTest {
     }
 
     @Test
-    void aDiskThatFillsMeanwhileEndsTheSalvage() throws IOException {
+    void aDiskThatFillsUpDuringTheWriteFailsTheSalvage() throws IOException {
         SalvageStore store = store(4);
         try (SalvageDraft draft = store.open(subject(7), 10)) {
             draft.append(bytes("half"), 1, 1);
@@ -239,7 +239,7 @@ final class SalvageStoreTest {
     }
 
     @Test
-    void aLogDirectoryOfABrokerIsRefused() throws IOException {
+    void aLogDirectoryOfABrokerIsRejected() throws IOException {
         Files.writeString(base.resolve("meta.properties"), "version=1");
         assertThatThrownBy(() -> store(4).open(subject(7), 1))
                 .isInstanceOf(SalvageException.class)

@@ -14,7 +14,7 @@ final class CpuShareTest {
 
     @ParameterizedTest
     @CsvSource({"0, 2000", "4, 2000", "5, 2000", "20, 8000", "99, 39600", "101, 40000", "60000, 40000"})
-    void theWorkTakesAtMostAFourHundredthUnlessThatWouldDelayItTooMuch(long usedMs, long pauseMs) {
+    void theWorkTakesAtMostOneFourHundredthUnlessThatDelaysItTooMuch(long usedMs, long pauseMs) {
         CpuShare share = new CpuShare();
         share.took(Duration.ofMillis(usedMs).toNanos());
         assertThat(share.pause(EVERY)).isEqualTo(EVERY);

@@ -51,7 +51,7 @@ final class TaskThreadTest {
     }
 
     @Test
-    void requestsComeBeforeWhatIsDueLonger() throws InterruptedException {
+    void requestsRunBeforeTasksThatHaveBeenDueLonger() throws InterruptedException {
         CompletableFuture<String> answer = new CompletableFuture<>();
         thread.soon(task(false, () -> {
             ran.add(await(() -> answer));
@@ -84,7 +84,7 @@ final class TaskThreadTest {
     }
 
     @Test
-    void aTaskThatIsAskedForWhileItRunsRunsOnceMore() throws InterruptedException {
+    void aTaskThatIsRequestedWhileRunningRunsOnceMore() throws InterruptedException {
         CompletableFuture<Task> self = new CompletableFuture<>();
         AtomicInteger runs = new AtomicInteger();
         Task task = task(false, () -> {
@@ -103,7 +103,7 @@ final class TaskThreadTest {
     }
 
     @Test
-    void nothingIsCalledOnceTheLeaseIsOver() throws InterruptedException {
+    void nothingIsCalledAfterTheLeaseEnds() throws InterruptedException {
         thread.soon(task(false, () -> {
             ran.add("waits");
             try {

@@ -38,9 +38,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Program that copies many partitions as a daemon does, between a source behind a socket, and a bridge and a state topic in memory. Prints
- * what idle partitions cost, then waits for records in all of them. Arguments: port of the source, topics, partitions of each, port to
- * connect to when it has measured.
+ * Program that replicates many partitions as a daemon does, between a source behind a socket, and a bridge and a state topic in memory.
+ * Prints the cost of idle partitions, then waits for records in all of them. Arguments: port of the source, topics, partitions of each,
+ * port to connect to when it has measured.
  */
 final class Copies {
     static final String MIRROR = "many";
@@ -137,7 +137,7 @@ final class Copies {
     }
 
     private void measureIdle(int partitions) {
-        // Compilers have work for a while.
+        // The JIT compilers stay busy for a while.
         Poll.until(SETTLED, () -> false);
         OperatingSystemMXBean machine = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         long before = machine.getProcessCpuTime();

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Copies 50,000 partitions with the memory that packages give a daemon, and prints what they cost while they are idle. They wake at once,
- * with more data than fits into that memory. {@code -Dsize.topics=} changes their number.
+ * Replicates 50,000 partitions with the memory that packages give a daemon, and prints their cost while they are idle. They all wake
+ * simultaneously, with more data than fits into that memory. {@code -Dsize.topics=} changes their number.
  */
 @Tag("scale")
 final class ManyPartitionsTest {
@@ -30,7 +30,7 @@ final class ManyPartitionsTest {
     Path dir;
 
     @Test
-    void idlePartitionsCostLittleAndWakeAtOnceWithinTheMemory() throws IOException {
+    void idlePartitionsAreCheapAndWakeSimultaneouslyWithinTheMemoryLimit() throws IOException {
         try (SleepingSource source = new SleepingSource(TOPICS, EACH, BYTES_EACH);
                 SupervisedProcess copies = SupervisedProcess.start(new JavaCommand(
                                 "copies", Copies.class.getName(), JavaCommand.ownClassPath())
@@ -47,7 +47,7 @@ final class ManyPartitionsTest {
         }
     }
 
-    /** Those of the packages. */
+    /** The JVM options of the packages. */
     private static List<String> options() throws IOException {
         return Files.readAllLines(Path.of("..", "deploy", "etc", "jvm.options")).stream()
                 .filter(line -> line.startsWith("-"))

@@ -4,7 +4,7 @@ package io.kmirrord.daemon.size;
 import io.kmirrord.daemon.monitoring.metrics.EngineMetrics;
 import io.kmirrord.statemachine.decision.FailureCode;
 
-/** For an engine that nobody watches. */
+/** Discards the metrics of an engine. */
 final class NoMetrics implements EngineMetrics {
     @Override
     public void fetched(String mirror, long bytes) {}

@@ -5,7 +5,7 @@ import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.ProgressWriter;
 import java.util.List;
 
-/** Drops figures of progress. */
+/** Discards progress updates. */
 final class NoProgress implements ProgressWriter {
     @Override
     public void write(int nodeId, List<PartitionProgress> snapshot) {}

@@ -19,13 +19,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A bridge to logs that forget their records: each takes one, then it ends at 1. Answers on a thread of its own. Thread-safe. */
+/**
+ * A bridge to logs that discard their records: each accepts one record, and then ends at offset 1. Responds on its own thread. Thread-safe.
+ */
 final class SinkBridge implements BridgeClient {
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
     private final Map<TopicIdPartition, Long> ends = new ConcurrentHashMap<>();
     private final AtomicInteger begun = new AtomicInteger();
 
-    /** Copies that have begun. */
+    /** The number of partitions whose replication has started. */
     int begun() {
         return begun.get();
     }
@@ -71,7 +73,7 @@ final class SinkBridge implements BridgeClient {
 
     @Override
     public void watch(WatchListener listener) {
-        // An engine does not watch: whoever runs it tells it of leaderships.
+        // An engine does not watch leaderships: its caller reports them.
         throw new UnsupportedOperationException("leaderships are given by the program");
     }
 

@@ -25,7 +25,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
-/** Answers of a broker that leads every partition: first all are empty, then each has one batch of one record. Thread-safe. */
+/** The responses of a broker that leads every partition: first all are empty, then each has one batch of one record. Thread-safe. */
 final class SleepingLogs {
     static final String CLUSTER = "sleeping-source";
     static final int EPOCH = 1;
@@ -39,7 +39,7 @@ final class SleepingLogs {
 
     private record Place(Uuid topic, int partition) {}
 
-    /** @param reported high watermark of the last answer for the partition, -1 for none */
+    /** @param reported high watermark of the last response for the partition, -1 for none */
     private record Asked(long offset, int maxBytes, long reported) {}
 
     SleepingLogs(int port, int topics, int partitionsEach, int bytesEach) {
@@ -104,7 +104,7 @@ final class SleepingLogs {
         return answer;
     }
 
-    /** Sessions as of KIP-227: a partition is named when it changes, and answered when it has news. */
+    /** Implements KIP-227 sessions: a request includes a partition when it changes, and a response includes it when it has updates. */
     private synchronized FetchResponseData fetch(FetchRequestData request) {
         if (request.sessionEpoch() < 0) {
             sessions.remove(request.sessionId());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Copies of more partitions than a machine of tests has room for: the source is simulated, behind a real socket. */
+/** Tests the replication of more partitions than a test machine can host: the source is simulated, behind a real socket. */
 @NullMarked
 package io.kmirrord.daemon.size;
 

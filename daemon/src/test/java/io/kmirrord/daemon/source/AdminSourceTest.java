@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** A source whose mirror is given other settings, or whose connections time out, while it is asked. */
+/** Tests a source whose mirror's settings change, or whose connections time out, during a request. */
 final class AdminSourceTest {
 
     @Test
@@ -56,7 +56,7 @@ final class AdminSourceTest {
     }
 
     @Test
-    void aQuestionAfterTheCloseFailsWithTheReasonAndOneBeforeItIsNeverLeftWithoutAnAnswer() throws Exception {
+    void requestsAfterCloseFailWithTheReasonAndEarlierOnesAlwaysComplete() throws Exception {
         try (ClosedPort nobody = new ClosedPort()) {
             AdminSource source = new AdminSource(
                     Map.of(

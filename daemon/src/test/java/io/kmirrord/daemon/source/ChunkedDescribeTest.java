@@ -74,7 +74,7 @@ final class ChunkedDescribeTest {
     }
 
     @Test
-    void onlyTheChunkThatMetAnOverloadIsRepeated() {
+    void onlyTheChunkThatMetAnOverloadIsRetried() {
         bridge.rule(request -> bridge.requests().size() == 4
                 ? new BridgeException(ErrorCode.OVERLOADED, "retry")
                 : respond(request, 1));

@@ -40,21 +40,21 @@ final class PartitionFailuresTest {
     @EnumSource(
             value = ErrorCode.class,
             names = {"OFFSET_MISMATCH", "CUT_NOT_ALLOWED"})
-    void aCutOfALogThatIsNotWhatItWasIsDecidedAnew(ErrorCode refusal) {
+    void theTruncationOfALogThatHasChangedIsDecidedAgain(ErrorCode refusal) {
         Failure failure = PartitionFailures.ofBridge(refusal, "the log starts at 7");
         assertThat(failure).isEqualTo(new Failure(FailureCode.LOG_MOVED, "the log starts at 7"));
         assertThat(failure.code().retryable()).isTrue();
     }
 
     @Test
-    void aCutInsideABatchIsAnotherLog() {
+    void aTruncationInsideABatchIndicatesADifferentLog() {
         assertThat(PartitionFailures.ofBridge(ErrorCode.NOT_BATCH_BOUNDARY, "inside 0")
                         .code())
                 .isEqualTo(FailureCode.TAIL_DIFFERS);
     }
 
     @Test
-    void whatTlsRefusesFailsAsALoginDoes() {
+    void aTlsRejectionIsAnAuthenticationFailure() {
         WireException refused = new WireException(ErrorCategory.UNAUTHENTICATED, "unknown authority", null);
         assertThat(PartitionFailures.of(refused))
                 .isEqualTo(new Failure(FailureCode.SOURCE_UNAUTHENTICATED, "unknown authority"));
@@ -62,7 +62,7 @@ final class PartitionFailuresTest {
     }
 
     @Test
-    void theWordsOfAnErrorDecideNothing() {
+    void theMessageOfAnErrorDoesNotDetermineItsCode() {
         WireException denied = new WireException(Errors.CLUSTER_AUTHORIZATION_FAILED, "METADATA of the cluster");
         assertThat(PartitionFailures.of(new CompletionException(denied)).code())
                 .isEqualTo(FailureCode.SOURCE_UNAUTHORIZED);
@@ -71,7 +71,7 @@ final class PartitionFailuresTest {
     }
 
     @Test
-    void whatTheSourceDidNotSayIsNotBlamedOnIt() {
+    void localErrorsAreNotAttributedToTheSource() {
         assertThat(PartitionFailures.of(new WireException(ErrorCategory.FATAL, "the client was closed", null)))
                 .isEqualTo(new Failure(FailureCode.UNEXPECTED, "the client was closed"));
         assertThat(PartitionFailures.of(new WireException(ErrorCategory.RETRY, "no broker responded", null))
@@ -79,9 +79,9 @@ final class PartitionFailuresTest {
                 .isEqualTo(FailureCode.SOURCE_UNREACHABLE);
     }
 
-    /** The check before a mirror is created told operators to report a java.util.concurrent.TimeoutException. */
+    /** The check before a mirror is created must not ask operators to report a java.util.concurrent.TimeoutException. */
     @Test
-    void aSourceThatIsSlowIsNoDefect() {
+    void aSlowSourceIsNotReportedAsADefect() {
         assertThat(PartitionFailures.of(new CompletionException(new TimeoutException())))
                 .isEqualTo(new Failure(FailureCode.SOURCE_UNREACHABLE, "the source did not respond in time"));
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Views made of metadata answers. */
+/** Tests the views built from metadata responses. */
 final class SourceViewsTest {
     private static final Uuid ID = new Uuid(5, 6);
 
@@ -67,7 +67,7 @@ final class SourceViewsTest {
     }
 
     @Test
-    void withoutIdsTheLastAnswerCountsForTheTopicMayHaveBeenCreatedAnew() {
+    void withoutIdsTheLastResponseWinsBecauseTheTopicMayHaveBeenRecreated() {
         SourceView view = SourceViews.after(SourceView.NONE, answer(Uuid.ZERO_UUID, Errors.NONE, 2, 7), 0);
         SourceView recreated = SourceViews.after(view, answer(Uuid.ZERO_UUID, Errors.NONE, 1, 0), 0);
         assertThat(orders(recreated).leader(0)).isEqualTo(new SourceLeader(1, 0));
@@ -81,7 +81,7 @@ final class SourceViewsTest {
     }
 
     @Test
-    void aPassingErrorKeepsWhatIsKnownAndADeletedTopicDoesNot() {
+    void aRetriableErrorKeepsTheKnownTopicAndADeletionDoesNot() {
         SourceView view = SourceViews.after(SourceView.NONE, answer(ID, Errors.NONE, 2, 7), 0);
         assertThat(SourceViews.after(view, answer(ID, Errors.LEADER_NOT_AVAILABLE, -1, -1), 0))
                 .isEqualTo(view);
@@ -115,21 +115,21 @@ final class SourceViewsTest {
         "TOPIC_AUTHORIZATION_FAILED, SOURCE_UNAUTHORIZED",
         "LEADER_NOT_AVAILABLE, SOURCE_UNREACHABLE",
     })
-    void aTopicThatIsNotToldOfIsNotADeletedOne(Errors answered, FailureCode code) {
+    void aTopicThatCannotBeDescribedIsNotTreatedAsDeleted(Errors answered, FailureCode code) {
         SourceView view = SourceViews.after(SourceView.NONE, answer(ID, answered, -1, -1), 0);
         assertThat(view.unavailable())
                 .containsEntry("orders", new Failure(code, "the source returned " + answered + " for the topic"));
     }
 
     @Test
-    void withoutALeaderThereIsNobodyToFetchFrom() {
+    void aPartitionWithoutALeaderCannotBeFetched() {
         SourceView view = SourceViews.after(SourceView.NONE, answer(ID, Errors.NONE, -1, 7), 0);
         assertThat(orders(view).leader(0)).isNull();
         assertThat(orders(view).highestEpoch()).isEqualTo(7);
     }
 
     @Test
-    void aSourceWithoutIdsGetsTheSameOneFromEveryDaemon() {
+    void everyDaemonDerivesTheSameIdForASourceWithoutIds() {
         SourceView one = SourceViews.after(SourceView.NONE, answer(Uuid.ZERO_UUID, Errors.NONE, 1, 0), 0);
         SourceView two = SourceViews.after(SourceView.NONE, answer(Uuid.ZERO_UUID, Errors.NONE, 2, 5), 0);
         assertThat(orders(one).kafkaId()).isFalse();

@@ -53,7 +53,7 @@ final class SourceWatcherTest {
         "UNSUPPORTED_VERSION, SOURCE_UNSUPPORTED",
         "INVALID_REQUEST, SOURCE_REFUSED",
     })
-    void eachErrorThatDoesNotPassHasItsOwnCode(Errors error, FailureCode code) throws InterruptedException {
+    void eachPermanentErrorHasItsOwnCode(Errors error, FailureCode code) throws InterruptedException {
         source.refuseMetadata(WireException.found(error, "no: this cluster does not answer"));
         watcher.start();
         assertThat(blocker()).isEqualTo(new Failure(code, "no: this cluster does not answer"));
@@ -62,7 +62,7 @@ final class SourceWatcherTest {
     }
 
     @Test
-    void aRefusedCertificateIsAnObstacleUntilTheSourceAnswers() throws InterruptedException {
+    void aRejectedCertificateIsABlockerUntilTheSourceResponds() throws InterruptedException {
         source.refuseMetadata(new WireException(ErrorCategory.UNAUTHENTICATED, "certificate expired", null));
         watcher.start();
         assertThat(blocker()).isEqualTo(new Failure(FailureCode.SOURCE_UNAUTHENTICATED, "certificate expired"));
@@ -71,7 +71,7 @@ final class SourceWatcherTest {
     }
 
     @Test
-    void anErrorThatPassesIsNoObstacle() throws InterruptedException {
+    void aRetriableErrorIsNotABlocker() throws InterruptedException {
         source.refuseMetadata(new WireException(ErrorCategory.RETRY, "no broker responded", null));
         watcher.start();
         source.refuseMetadata(WireException.found(Errors.UNSUPPORTED_VERSION, "too old"));
@@ -79,7 +79,7 @@ final class SourceWatcherTest {
     }
 
     @Test
-    void anAnswerIsToAQuestionThatWasAskedAfterTheCall() throws Exception {
+    void theAwaitedResponseBelongsToARequestSentAfterTheCall() throws Exception {
         CompletableFuture<ClusterMetadata> slow = new CompletableFuture<>();
         source.holdMetadata(slow);
         watcher.start();
@@ -98,7 +98,7 @@ final class SourceWatcherTest {
     }
 
     @Test
-    void whatCannotBeReachedHasNotAnswered() throws Exception {
+    void anUnreachableSourceDoesNotCountAsHavingResponded() throws Exception {
         CompletableFuture<ClusterMetadata> asked = new CompletableFuture<>();
         watcher.start();
         assertThat(Poll.until(Duration.ofSeconds(10), () -> !views.isEmpty())).isTrue();
@@ -120,7 +120,7 @@ final class SourceWatcherTest {
 
     @ParameterizedTest
     @CsvSource({"SASL_AUTHENTICATION_FAILED", "REQUEST_TIMED_OUT"})
-    void aSourceIsAwayOnlyWhileNewConnectionsGetNoResponse(Errors error) {
+    void aSourceIsUnreachableOnlyWhileNewConnectionsGetNoResponse(Errors error) {
         SourceWatcher impatient = rejectedWith(error);
         assertThat(Poll.until(Duration.ofSeconds(10), () -> impatient.awaySinceMs() >= 0))
                 .isTrue();
@@ -133,7 +133,7 @@ final class SourceWatcherTest {
     }
 
     @Test
-    void anotherClusterAtTheAddressIsNoResponseOfTheSource() {
+    void anotherClusterAtTheAddressDoesNotCountAsAResponse() {
         source.listening(true);
         SourceWatcher impatient = rejectedWith(Errors.INCONSISTENT_CLUSTER_ID);
         assertThat(Poll.until(Duration.ofSeconds(10), () -> impatient.awaySinceMs() >= 0))

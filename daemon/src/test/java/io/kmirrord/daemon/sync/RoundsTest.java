@@ -14,11 +14,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** Rounds whose work ends in ways of every kind. */
+/** Tests rounds that succeed or fail in various ways. */
 final class RoundsTest {
 
     @Test
-    void aRoundWhoseSourceWasClosedUnderItIsMadeAgainAndNobodyHearsOfIt() {
+    void aRoundWhoseSourceWasClosedIsRetriedSilently() {
         AtomicInteger begun = new AtomicInteger();
         AtomicInteger failed = new AtomicInteger();
         Skipped one = new Skipped("group", "g", "REFUSED", "text");
@@ -34,7 +34,7 @@ final class RoundsTest {
     }
 
     @Test
-    void aReasonIsReportedOnceAndTheNextRoundIsMadeAllTheSame() {
+    void aFailureIsReportedOnceAndTheNextRoundStillRuns() {
         List<String> reported = new ArrayList<>();
         AtomicReference<RuntimeException> problem = new AtomicReference<>(new IllegalStateException("no route"));
         Rounds rounds = new Rounds(

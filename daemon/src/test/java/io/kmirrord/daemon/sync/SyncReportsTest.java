@@ -46,14 +46,14 @@ final class SyncReportsTest {
     }
 
     @Test
-    void whatFitsIsToldWhole() {
+    void itemsThatFitAreReportedInFull() {
         List<Skipped> all = some("group", "ACTIVE", 100);
         assertThat(report(all).skipped()).isEqualTo(all);
         assertThat(report(some("group", "ACTIVE", 101)).skipped()).isEqualTo(all);
     }
 
     @Test
-    void moreReasonsThanRoomAreCountedAll() {
+    void reasonsBeyondTheLimitAreAllCounted() {
         List<Skipped> all = new ArrayList<>();
         IntStream.range(0, 150).forEach(number -> all.addAll(some("thing", "REASON" + number, 2)));
         assertThat(report(all).skipped())

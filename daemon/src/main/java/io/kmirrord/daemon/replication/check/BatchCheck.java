@@ -21,13 +21,13 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 
 /**
- * Finds record batches that would harm a broker which reads their records: it takes the memory that a size field asks for,
- * and a thread that gets none ends, as that of the log cleaner. A source that checks what producers send holds none of
- * them. Stateless; never moves the indices of a buffer.
+ * Finds record batches that would harm a broker that reads their records. The broker allocates the memory that a size field specifies, and
+ * a thread that runs out of memory, such as the log cleaner's, dies. A source that validates produced records has no such batches.
+ * Stateless; never moves the indices of a buffer.
  */
 public final class BatchCheck {
     private static final int COMPRESSION = 0x07;
-    /** Kafka's own have less than 100. */
+    /** Kafka's own control records have fewer than 100 bytes. */
     private static final int MOST_CONTROL_BYTES = 1 << 10;
 
     /** The mark that a stop of kmirrord writes, and KIP-1279 (MIRROR_PID_RESET). Kafka 4.4 has no name for it. */
@@ -40,7 +40,7 @@ public final class BatchCheck {
     /**
      * Checks the control batches, which a broker reads while it appends them.
      *
-     * @return what is wrong with the first bad one, with its offset; empty if all are good
+     * @return the problem of the first invalid batch, with its offset; empty if all are valid
      */
     public static Optional<String> control(ByteBuf records, List<BatchHeader> headers) {
         for (BatchHeader header : headers) {
@@ -103,11 +103,10 @@ public final class BatchCheck {
     }
 
     /**
-     * Reads the records of all batches, which the cleaner does where a topic is compacted. Takes as long as decompressing
-     * them, up to the limit, takes.
+     * Reads the records of all batches, as the cleaner does in a compacted topic. Takes as long as their decompression, up to the limit.
      *
      * @param mostBytes of memory that a broker may need for the records of one batch
-     * @return what is wrong with the first bad one, with its offset; empty if all are good
+     * @return the problem of the first invalid batch, with its offset; empty if all are valid
      * @throws IllegalStateException if a compression library cannot be loaded, which says nothing about the batch
      */
     public static Optional<String> content(ByteBuf records, long mostBytes) {
@@ -142,7 +141,7 @@ public final class BatchCheck {
     private static void read(ByteBuffer batch, BatchHeader header, long mostBytes) throws IOException {
         ByteBuffer content = batch.position(batch.position() + HEADER_BYTES).slice();
         if (header.recordCount() == 0 && !content.hasRemaining()) {
-            // What compaction leaves of a batch whose records are gone.
+            // Compaction has removed all records of this batch.
             return;
         }
         CompressionType type = CompressionType.forId(header.attributes() & COMPRESSION);

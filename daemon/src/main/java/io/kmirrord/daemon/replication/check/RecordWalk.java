@@ -5,9 +5,9 @@ import io.kmirrord.statemachine.settings.Plural;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Goes through the records of one batch, checks their sizes, and keeps nothing of them. For one thread, used once. */
+/** Iterates over the records of one batch and checks their sizes, without retaining them. For one thread, used once. */
 final class RecordWalk {
-    /** Memory of a broker for a record and for a header, beside their bytes. */
+    /** A broker's memory overhead for a record and for a header, in addition to their bytes. */
     private static final int RECORD_BYTES = 160;
 
     private static final int HEADER_BYTES = 80;
@@ -18,13 +18,13 @@ final class RecordWalk {
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private int at;
     private int filled;
-    /** Bytes that were taken out of the buffer before its present content. */
+    /** The bytes consumed from the buffer before its current content. */
     private long before;
 
     private long memory;
 
     /**
-     * Makes a walk.
+     * Creates an instance.
      *
      * @param in decompressed records
      * @param mostBytes of memory that a broker may need for all of them
@@ -37,13 +37,13 @@ final class RecordWalk {
     /**
      * Reads all records.
      *
-     * @throws IOException if they are not as said, or need too much memory; its message says what is wrong
+     * @throws IOException if they do not match the batch header, or need too much memory; its message describes the problem
      */
     void read(int count, int lastOffsetDelta) throws IOException {
         int last = -1;
         for (int i = 0; i < count; i++) {
             int delta = record(last);
-            // Old clients wrote some that do not rise, and brokers took them: no harm comes of those.
+            // Old clients wrote deltas that do not increase, and brokers accepted them. They are harmless.
             if (delta < 0) {
                 throw new IOException("record " + i + " has offset delta " + delta + " after " + last
                         + "; the batch's last offset delta is " + lastOffsetDelta);
@@ -55,7 +55,7 @@ final class RecordWalk {
         }
     }
 
-    /** Returns its offset delta. */
+    /** Reads one record and returns its offset delta. */
     private int record(int previous) throws IOException {
         int size = varint();
         if (size < 0) {
@@ -93,7 +93,7 @@ final class RecordWalk {
         }
     }
 
-    /** Skips a size and as many bytes. */
+    /** Skips a size field and that many bytes. */
     private void field(long end, int lowest) throws IOException {
         int size = varint();
         if (size < lowest) {
@@ -126,7 +126,7 @@ final class RecordWalk {
         return (int) value;
     }
 
-    /** 7 bits a byte, the lowest first; the lowest bit of all is the sign. */
+    /** Reads 7 bits per byte, least significant first; the lowest bit of the value is the sign. */
     private long varlong() throws IOException {
         long value = 0;
         for (int shift = 0; shift < Long.SIZE; shift += 7) {

@@ -6,13 +6,13 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Sizes in snappy data, as snappy-java writes it for Kafka's clients (a head of 16 bytes, then blocks that begin with their
- * size) or without a frame, as others do. Whoever decompresses it takes memory as these sizes say. Stateless.
+ * Checks the sizes in snappy data, either framed as snappy-java writes it for Kafka's clients (a 16-byte header, then size-prefixed blocks)
+ * or unframed, as other clients write it. A decompressor allocates memory according to these sizes. Stateless.
  */
 final class SnappyBlocks {
     private static final byte[] MAGIC = {-126, 'S', 'N', 'A', 'P', 'P', 'Y', 0};
     private static final int HEAD_BYTES = 16;
-    /** No data of the format is decompressed to more than this many times its size: 3 bytes stand for 64 at most. */
+    /** The format's maximum compression ratio: 3 bytes expand to at most 64. */
     private static final int MOST_RATIO = 22;
 
     private SnappyBlocks() {}
@@ -20,7 +20,7 @@ final class SnappyBlocks {
     /**
      * Checks all blocks.
      *
-     * @throws IOException for a size that cannot be right
+     * @throws IOException for an impossible size
      */
     static void check(ByteBuffer data) throws IOException {
         if (!framed(data)) {
@@ -49,7 +49,7 @@ final class SnappyBlocks {
         return Arrays.equals(head, MAGIC);
     }
 
-    /** A block begins with its size when decompressed: 7 bits a byte, the lowest first. */
+    /** A block starts with its uncompressed size: 7 bits per byte, least significant first. */
     private static void block(ByteBuffer block) throws IOException {
         long size = 0;
         int compressed = block.remaining();

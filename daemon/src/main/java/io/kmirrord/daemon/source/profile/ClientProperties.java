@@ -70,7 +70,7 @@ final class ClientProperties {
         return ignored;
     }
 
-    /** Returns what is wrong, one line each; never a secret. */
+    /** Returns the problems, one line each; never a secret. */
     List<String> problems() {
         return problems.stream().distinct().toList();
     }

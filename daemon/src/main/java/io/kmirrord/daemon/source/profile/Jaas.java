@@ -15,7 +15,7 @@ final class Jaas {
         return text.append(';').toString();
     }
 
-    /** As the tokenizer of kafka-clients reads it: a line's end would close the text, a backslash escapes. */
+    /** Quotes a value for the tokenizer of kafka-clients, in which a line break ends the text and a backslash escapes. */
     private static String quoted(String value) {
         return '"'
                 + value.replace("\\", "\\\\")

@@ -72,7 +72,7 @@ record JaasOptions(List<String> mechanisms, Map<String, String> settings) {
     /**
      * Parses the value.
      *
-     * @throws IllegalArgumentException with what is accepted
+     * @throws IllegalArgumentException describing the accepted format
      */
     static JaasOptions parse(String text) {
         AppConfigurationEntry entry = entry(text);

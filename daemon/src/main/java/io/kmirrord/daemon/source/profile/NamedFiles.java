@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Reads files that settings of a profile name. What is wrong is noted with the settings; a secret is never repeated.
+ * Reads the files that a profile's settings name. Problems are recorded with the settings, and never include a secret.
  *
  * @param inline secrets that the profile itself contains, by the key that would name their file
  */
@@ -36,13 +36,13 @@ record NamedFiles(SettingsReader keys, TrustedFiles files, Map<String, String> i
         return secret;
     }
 
-    /** As {@link #line}, of a setting that must be there. */
+    /** As {@link #line}, for a required setting. */
     String requiredLine(String key) {
         return inline.containsKey(key) ? line(key) : keys.required(key, "", text -> at(text, files::line));
     }
 
     /**
-     * Hands on the path of a file that Kafka's classes read by themselves, if it is set and can be read.
+     * Passes on the path of a file that Kafka's classes read directly, if it is set and can be read.
      *
      * @param secret whether it holds a credential
      */
@@ -53,12 +53,12 @@ record NamedFiles(SettingsReader keys, TrustedFiles files, Map<String, String> i
         }
     }
 
-    /** Returns the path of a file with a credential that must be there. */
+    /** Returns the path of a required credential file. */
     String requiredPath(String key) {
         return keys.required(key, "", text -> checked(text, true));
     }
 
-    /** As {@link #requiredPath}, of a file that is read again at every authentication. */
+    /** As {@link #requiredPath}, for a file that is read again at every authentication. */
     String requiredToken(String key) {
         return keys.required(
                 key,
@@ -87,7 +87,7 @@ record NamedFiles(SettingsReader keys, TrustedFiles files, Map<String, String> i
         }
     }
 
-    /** Not repeated where it is wrong: somebody may have written the password itself. */
+    /** An invalid value is not quoted, because the operator may have entered the password itself. */
     private static Path path(String text) {
         if (!text.startsWith("/") || text.indexOf(0) >= 0) {
             throw new IllegalArgumentException(
@@ -96,7 +96,7 @@ record NamedFiles(SettingsReader keys, TrustedFiles files, Map<String, String> i
         return Path.of(text);
     }
 
-    /** Notes settings that have no effect: whoever set them expects one. */
+    /** Reports settings that have no effect, because the operator expects them to have one. */
     void unused(Collection<String> names, String why) {
         for (String name : names) {
             if (keys.isSet(name)) {

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The OAUTHBEARER settings of a profile: a token out of a file, fetched with client credentials, or signed for Amazon MSK. */
+/** The OAUTHBEARER settings of a profile: a token read from a file, fetched with client credentials, or signed for Amazon MSK. */
 record OAuthKeys(SettingsReader keys, NamedFiles named) {
     private static final String PREFIX = "sasl.oauthbearer.";
     static final String FILE = PREFIX + "token.file";

@@ -36,7 +36,7 @@ record ProfileFile(Path file, TrustedFiles files, String where) {
     private static final List<String> EVERY_TOPIC = List.of(".*");
 
     /**
-     * Reads it with everything that it names.
+     * Reads the profile and every file that it names.
      *
      * @throws SettingsException with every problem; never a secret
      */

@@ -10,16 +10,16 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits for what a source may be used for, from a file of this host. No record of the state topic widens it. Immutable.
+ * Restrictions on the use of a source, from a file on this host. No record in the state topic can relax them. Immutable.
  *
- * @param topics that may be mirrored; null: all
- * @param acls that may be added and removed here; null: all
+ * @param topics that may be mirrored; null for all
+ * @param acls that may be added and removed on the destination; null for all
  * @param where the file and its host, for operators
  * @param names of the mirror that uses the source; {@code topics} has the source's names
  */
 public record SourcePolicy(
         @Nullable TopicPatterns topics, @Nullable AclScope acls, String where, TopicNames names) {
-    /** Of a source that is named by its addresses, where the daemon allows that at all. */
+    /** The policy of a source that is named by its addresses, if the daemon allows such sources. */
     public static final SourcePolicy EVERYTHING = new SourcePolicy(null, null, "");
 
     public SourcePolicy(@Nullable TopicPatterns topics, @Nullable AclScope acls, String where) {
@@ -44,7 +44,7 @@ public record SourcePolicy(
         return patterns.isEmpty() ? "nothing" : String.join(",", patterns);
     }
 
-    /** Returns whether a mirror may add and remove an ACL here. */
+    /** Returns whether a mirror may add and remove an ACL on the destination. */
     public boolean allows(AclBinding acl) {
         AclScope allowed = acls;
         return allowed == null || allowed.means(acl);

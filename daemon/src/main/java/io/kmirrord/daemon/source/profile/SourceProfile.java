@@ -19,12 +19,12 @@ import org.apache.kafka.clients.CommonClientConfigs;
 /**
  * Address, credentials and limits of a source. Immutable.
  *
- * @param bootstrap brokers to begin with; not empty
- * @param addresses where advertised addresses are reached from here
+ * @param bootstrap the bootstrap brokers; not empty
+ * @param addresses maps advertised addresses to those reachable from this host
  * @param security {@code security.protocol}, {@code ssl.*} and {@code sasl.*} as Kafka's clients take them; never printed
- * @param login the same for the daemon's own clients, shared by all of them: a refused login is not repeated by each
- * @param policy what may be taken
- * @param digest changes with every byte of the files that it was made of
+ * @param login the same for the daemon's own clients, shared by all of them: each does not retry a failed authentication
+ * @param policy the topics and ACLs that may be mirrored
+ * @param digest changes with every byte of the files that it was built from
  * @param stateTopic the name of the source's state topic; empty if it is the destination's
  * @param idleTimeout after which an unused connection is closed
  */
@@ -37,7 +37,7 @@ public record SourceProfile(
         String digest,
         String stateTopic,
         Duration idleTimeout) {
-    /** Kafka's clients repeat a refused login with each connection: seldom enough that no account is locked. */
+    /** Kafka's clients retry a failed authentication with each connection. This back-off keeps the account from being locked. */
     private static final int RECONNECT_MS = 5_000;
 
     private static final int RECONNECT_MAX_MS = 300_000;
@@ -58,7 +58,7 @@ public record SourceProfile(
     }
 
     /**
-     * A source that a mirror names by its addresses: in plain text, and everything may be taken.
+     * A source that a mirror names by its addresses: it uses plain text, and has no restrictions.
      *
      * @throws IllegalArgumentException when the settings cannot be used
      */

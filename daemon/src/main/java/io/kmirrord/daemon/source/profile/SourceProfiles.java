@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The source profiles of this host. One that was read once stays in force when its files can no longer be used: what is being
- * mirrored goes on. Thread-safe; blocks while it reads files.
+ * The source profiles of this host. A loaded profile stays in effect when its files become unusable, so that mirroring continues.
+ * Thread-safe; blocks while it reads files.
  */
 public final class SourceProfiles {
     private static final Logger LOG = LoggerFactory.getLogger(SourceProfiles.class);
@@ -118,7 +118,7 @@ public final class SourceProfiles {
         return now;
     }
 
-    /** Returns the profile that is in force from now on: the one before where nothing but a token or times of files changed. */
+    /** Returns the profile that takes effect: the previous one if only a token or file timestamps changed. */
     private static SourceProfile replaced(@Nullable SourceProfile before, SourceProfile read) {
         if (before == null) {
             return read;
@@ -127,11 +127,11 @@ public final class SourceProfiles {
         if (same) {
             close(read);
             if ("OAUTHBEARER".equals(before.security().get("sasl.mechanism"))) {
-                // There may be a new token: clients read it by themselves, so it is no part of the digest.
+                // There may be a new token: clients read it directly, so it is not part of the digest.
                 before.login().backoff().reset();
             }
         } else {
-            // Whoever uses it makes other clients as soon as the digests are compared.
+            // Its users create new clients as soon as the digests are compared.
             CompletableFuture.delayedExecutor(REPLACED_S, TimeUnit.SECONDS).execute(() -> close(before));
         }
         return same ? before : read;
@@ -144,7 +144,7 @@ public final class SourceProfiles {
     }
 
     /**
-     * Reads again what was changed on disk.
+     * Reloads the profiles that changed on disk.
      *
      * @return the digests of all profiles that were requested and can be used, by name
      */
@@ -171,7 +171,7 @@ public final class SourceProfiles {
         return certificates;
     }
 
-    /** Returns what is wrong with files of profiles that were requested, by name. Does not block. */
+    /** Returns the problems with the files of requested profiles, by name. Does not block. */
     public Map<String, String> problems() {
         Map<String, String> problems = new TreeMap<>();
         known.forEach((name, one) -> {

@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Reads files that only root and the user of this process can change; those with a secret must not be readable by everybody
- * either. Remembers which files were read, and a digest of their content. Confined to one thread; blocks.
+ * Reads files that only root and the user of this process can change; those with a secret must not be world-readable either. Remembers
+ * which files were read, and a digest of their content. Confined to one thread; blocks.
  */
 final class TrustedFiles {
     private static final int BY_GROUP_OR_OTHERS = 0022;
@@ -47,7 +47,7 @@ final class TrustedFiles {
         }
     }
 
-    /** @param ownUser numeric id of the user who may own files beside root */
+    /** @param ownUser numeric id of the user who may own files in addition to root */
     TrustedFiles(int ownUser) {
         this.ownUser = ownUser;
         try {
@@ -57,12 +57,12 @@ final class TrustedFiles {
         }
     }
 
-    /** Every file that was requested, also those that could not be read, with the state in which it was. */
+    /** Every requested file, including unreadable ones, with its state at the time. */
     Map<Path, String> stamps() {
         return Map.copyOf(stamps);
     }
 
-    /** Returns whether files are in the state in which they were, owner and permissions included. */
+    /** Returns whether files are unchanged, including their owner and permissions. */
     static boolean areUnchanged(Map<Path, String> stamps) {
         return stamps.entrySet().stream().allMatch(entry -> entry.getValue().equals(stamp(entry.getKey())));
     }
@@ -80,7 +80,7 @@ final class TrustedFiles {
      * Checks and reads a file.
      *
      * @param secret whether it holds a credential
-     * @throws IllegalArgumentException naming the file, what is wrong with it and what to do
+     * @throws IllegalArgumentException naming the file, the problem and the remedy
      */
     byte[] read(Path file, boolean secret) {
         check(file, secret);
@@ -106,13 +106,13 @@ final class TrustedFiles {
     }
 
     /**
-     * Checks that nobody but root and this user can change a file or folder.
+     * Checks that only root and this user can change a file or folder.
      *
-     * @param secret whether it must not be readable by everybody either
-     * @throws IllegalArgumentException naming it, what is wrong with it and what to do
+     * @param secret whether it must also not be world-readable
+     * @throws IllegalArgumentException naming the file, the problem and the remedy
      */
     void check(Path file, boolean secret) {
-        // Before anything is read: what is written meanwhile is noticed.
+        // Recorded before reading, so that a concurrent write is detected.
         stamps.putIfAbsent(file, stamp(file));
         int owner;
         int mode;

@@ -25,7 +25,7 @@ public class FileTokens extends TokenLogin {
     /**
      * Converts the content of the file.
      *
-     * @throws IllegalArgumentException with what is accepted
+     * @throws IllegalArgumentException describing the accepted format
      */
     OAuthBearerToken parse(String content) {
         return Tokens.parse(content.strip(), System.currentTimeMillis() + NOMINAL_LIFETIME.toMillis());

@@ -18,9 +18,9 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.security.JaasContext;
 
 /**
- * Quotas and users by Kafka's Admin client.
+ * Reads quotas and users through Kafka's Admin client.
  *
- * @param admin made or given with each question; not closed here
+ * @param admin created or supplied for each request; not closed here
  */
 public record AdminAccounts(Supplier<CompletableFuture<Admin>> admin, Optional<String> ownUser)
         implements ClusterAccounts {
@@ -57,7 +57,7 @@ public record AdminAccounts(Supplier<CompletableFuture<Admin>> admin, Optional<S
                 });
     }
 
-    /** Returns an entity as text; a name that Kafka has none for is that of all the others. */
+    /** Returns an entity as text; a null name in Kafka denotes the default entity. */
     static String name(ClientQuotaEntity entity) {
         List<String> parts = new ArrayList<>();
         List<String> types = new ArrayList<>(TYPES);

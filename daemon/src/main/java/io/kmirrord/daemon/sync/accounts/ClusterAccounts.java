@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Reads the client quotas and SCRAM users of a cluster. Thread-safe; does not block. Fails as a whole, with Kafka's own
- * error where the principal may not ask, or the cluster's release does not know the question.
+ * Reads the client quotas and SCRAM users of a cluster. Thread-safe; does not block. Fails as a whole, with Kafka's own error if the
+ * principal lacks the permission, or the cluster's version does not support the request.
  */
 public interface ClusterAccounts {
 
-    /** Asks for client quotas: values by key, by entity such as {@code user=ada,client-id=<default>}. */
+    /** Requests client quotas: values by key, by entity such as {@code user=ada,client-id=<default>}. */
     CompletableFuture<Map<String, Map<String, Double>>> quotas();
 
-    /** Asks for SCRAM users: the mechanisms in order, by name. Nothing of their credentials is kept. */
+    /** Requests SCRAM users: the mechanisms in order, by name. Nothing of their credentials is kept. */
     CompletableFuture<Map<String, List<String>>> users();
 
     /** Returns the SCRAM user as which this client authenticates, if that is known. */

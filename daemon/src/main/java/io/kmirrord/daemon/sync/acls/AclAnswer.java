@@ -6,11 +6,11 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All ACLs of a cluster, or why they are not known; exactly one of both is not null. Immutable.
+ * All ACLs of a cluster, or why they are not known; exactly one of the two is not null. Immutable.
  *
- * @param clusterId of the cluster that answered
- * @param addressRanges whether it matches ACLs for ranges of addresses; a release before 4.4 keeps them as texts that no
- *     client has as its address
+ * @param clusterId of the cluster that responded
+ * @param addressRanges whether it matches ACLs for ranges of addresses; a release before 4.4 stores them as strings that match no client
+ *     address
  */
 public record AclAnswer(
         String clusterId,

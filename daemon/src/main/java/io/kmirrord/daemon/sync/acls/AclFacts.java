@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
  * Input of a mirror's ACL sync from the state topic, copied out of the view. Immutable.
  *
  * @param settings null if the mirror's settings cannot be used
- * @param sourceClusterId of the only cluster whose ACLs count, null until a daemon has asked the source
+ * @param sourceClusterId of the only cluster whose ACLs count, null until a daemon has queried the source
  * @param sinceGeneration of the mirror's definition
  * @param mirroring the desired state of some topic of the mirror is MIRRORING
- * @param records of what this mirror added, without those of earlier mirrors of its name
+ * @param records of the ACLs that this mirror added, without those of earlier mirrors of its name
  * @param memory the same, and other mirrors'
- * @param outdated keys of earlier mirrors of its name, which nobody needs
+ * @param outdated keys of earlier mirrors of its name, which are no longer needed
  * @param reports about ACLs, one of each daemon that ever coordinated the mirror
  */
 public record AclFacts(
@@ -57,7 +57,7 @@ public record AclFacts(
         return settings != null && settings.enabled() && mirroring && sourceClusterId != null;
     }
 
-    /** Returns whether a plan made from other facts may be applied: nobody has changed the mirror since. */
+    /** Returns whether a plan made from other facts may be applied: the mirror has not changed since. */
     boolean stillSyncs(AclFacts before) {
         return syncs()
                 && before.settings() != null
@@ -65,7 +65,7 @@ public record AclFacts(
                 && before.sinceGeneration() == sinceGeneration;
     }
 
-    /** The same with what was recorded since. */
+    /** Returns these facts with the records written since. */
     AclFacts with(List<StateRecord> written) {
         Map<RecordKey.AclSync, RecordValue.AclSync> now = new HashMap<>(records);
         for (StateRecord record : written) {

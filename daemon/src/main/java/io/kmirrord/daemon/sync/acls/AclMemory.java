@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AclBinding;
 
 /**
- * ACLs that mirrors added at the destination. Immutable.
+ * ACLs that mirrors added on the destination. Immutable.
  *
  * @param own of this mirror
  * @param before of mirrors whose names sort before its name
@@ -22,7 +22,7 @@ public record AclMemory(Set<AclBinding> own, Set<AclBinding> before, Set<AclBind
         after = Set.copyOf(after);
     }
 
-    /** Returns those of them that a condition holds for. */
+    /** Returns the ACLs that match a condition. */
     AclMemory only(Predicate<AclBinding> condition) {
         return new AclMemory(only(own, condition), only(before, condition), only(after, condition));
     }

@@ -67,7 +67,7 @@ final class AclNotes {
                 (added ? "was not added" : "was not removed") + " on the destination: " + text);
     }
 
-    /** @param waiting how many changes that give rights */
+    /** @param waiting the number of changes that grant permissions */
     static Skipped waits(int waiting) {
         return all(
                 SyncReason.REFUSED,

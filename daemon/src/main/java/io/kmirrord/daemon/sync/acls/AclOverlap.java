@@ -10,7 +10,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether two ACLs are about the same requests, whatever they permit. Pure. */
+/** Decides whether two ACLs apply to the same requests, whatever they permit. Pure. */
 final class AclOverlap {
     private static final String ANY = "*";
     private static final String EVERYONE = "User:*";
@@ -39,7 +39,7 @@ final class AclOverlap {
         return one.resourceType() == other.resourceType() && (reaches(one, other) || reaches(other, one));
     }
 
-    /** Returns whether a pattern means a resource of the name of the other. */
+    /** Returns whether a pattern matches a resource with the other pattern's name. */
     private static boolean reaches(ResourcePattern pattern, ResourcePattern other) {
         return pattern.patternType() == PatternType.PREFIXED
                 ? other.name().startsWith(pattern.name())
@@ -67,7 +67,7 @@ final class AclOverlap {
         }
         String first = bits(one);
         String second = bits(other);
-        // What cannot be read may be anything.
+        // A host that cannot be parsed may match anything.
         return first == null || second == null || first.startsWith(second) || second.startsWith(first);
     }
 

@@ -12,15 +12,15 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclPermissionType;
 
 /**
- * Decides on a mirror's ACLs at the destination. Immutable; {@link #of} is pure.
+ * Decides on a mirror's ACLs on the destination. Immutable; {@link #of} is pure.
  *
- * @param wanted what the source has in scope, blocked ones left out
- * @param added those of them that are to be added
- * @param removed those that this mirror added, and that are to go
- * @param setBack those to be added that this mirror added before: somebody removed them here
- * @param memory what is to be recorded as added by this mirror before anything is changed
- * @param skipped what is never synced
- * @param vanished those that the source may have lost, with the wall clock since which their removal is delayed
+ * @param wanted the source's ACLs in scope, except blocked ones
+ * @param added the wanted ACLs that must be added
+ * @param removed the ACLs that this mirror added and must now remove
+ * @param setBack the ACLs to add that this mirror added before, and that were removed on the destination
+ * @param memory the ACLs to record as added by this mirror before anything is changed
+ * @param skipped the ACLs that are never synced
+ * @param vanished the ACLs that the source may have lost, with the wall-clock time since which their removal is delayed
  */
 public record AclPlan(
         Set<AclBinding> wanted,
@@ -42,11 +42,11 @@ public record AclPlan(
     }
 
     /**
-     * Decides.
+     * Computes the plan.
      *
-     * <p>What the source has in scope is added. Removed is only what this mirror added itself and the source, or the scope, has
-     * no more: what was at the destination before is never in the memory, and so never removed. What another mirror has
-     * added too stays until none of them wants it; the one whose name sorts first removes it.
+     * <p>The source's ACLs in scope are added. An ACL is removed only if this mirror added it and it has left the source or the scope. ACLs
+     * that already existed on the destination are never recorded, and so never removed. An ACL that another mirror has also added stays
+     * until no mirror wants it; the mirror whose name sorts first removes it.
      */
     public static AclPlan of(AclSituation situation) {
         AclMemory credible = situation.memory().only(acl -> ExcludedAcls.canBeAdded(acl, situation));
@@ -78,7 +78,7 @@ public record AclPlan(
         Set<AclBinding> setBack = new HashSet<>(added);
         setBack.retainAll(known.own());
         Set<AclBinding> memory = new HashSet<>(added);
-        // Another mirror's is not the destination's own: from now on it is both mirrors'.
+        // Another mirror's ACL is not the destination's own: from now on it belongs to both mirrors.
         wanted.stream()
                 .filter(acl -> known.own().contains(acl) || known.isOthers(acl))
                 .forEach(memory::add);
@@ -105,7 +105,7 @@ public record AclPlan(
         return new AclPlan(wanted, added, removed, setBack, memory, skipped, Map.of());
     }
 
-    /** Returns whether skipping an ACL is harmless: it has no effect at the source, or an operator added it here. */
+    /** Returns whether skipping an ACL is harmless: it has no effect on the source, or an operator added it on the destination. */
     private static boolean holdsHere(AclBinding acl, SyncReason blocked, AclSituation situation) {
         return blocked == SyncReason.WITHOUT_EFFECT
                 || (blocked != SyncReason.ADDRESS_RANGE
@@ -114,8 +114,8 @@ public record AclPlan(
     }
 
     /**
-     * Returns what would give more here than at the source, as a DENY there is not synced. Where one is here already it stays:
-     * clients may live by it.
+     * Returns the ACLs that would grant more on the destination than on the source, because a DENY on the source is not synced. One that
+     * already exists on the destination stays, since clients may depend on it.
      */
     private static Set<AclBinding> limited(Set<AclBinding> wanted, Set<AclBinding> missing, List<Skipped> skipped) {
         Set<AclBinding> limited = new HashSet<>();
@@ -132,17 +132,17 @@ public record AclPlan(
         return limited;
     }
 
-    /** Returns whether nothing is to be changed at the destination. */
+    /** Returns whether nothing is to be changed on the destination. */
     public boolean isEmpty() {
         return added.isEmpty() && removed.isEmpty();
     }
 
-    /** Returns those to be added that take rights, or those that give some; in order. */
+    /** Returns the ACLs to add that either revoke or grant permissions, in order. */
     List<AclBinding> added(AclPermissionType type) {
         return only(added, type);
     }
 
-    /** Returns those to be removed that gave rights, or those that took some; in order. */
+    /** Returns the ACLs to remove that either granted or revoked permissions, in order. */
     List<AclBinding> removed(AclPermissionType type) {
         return only(removed, type);
     }

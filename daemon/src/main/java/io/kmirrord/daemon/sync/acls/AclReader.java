@@ -17,11 +17,11 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclBinding;
 
 /**
- * Compares the ACLs of a mirror's source with those of the destination and decides, without any effect: what a round begins
- * with, and a dry diff. Thread-safe; blocks.
+ * Compares the ACLs of a mirror's source with those of the destination and computes a plan, without side effects. Used at the start of a
+ * round and for a diff. Thread-safe; blocks.
  *
- * @param source the mirror's, as it is at the time of asking; may block
- * @param ownTopics names of the state topic and its like
+ * @param source supplies the mirror's current source; may block
+ * @param ownTopics names of the state topic and related topics
  */
 public record AclReader(
         MirrorState state, Supplier<SourceAcls> source, ClusterAcls destination, Set<String> ownTopics) {
@@ -34,7 +34,7 @@ public record AclReader(
         return state.read(view -> AclFacts.read(view, state.mirror())).orElse(AclFacts.NONE);
     }
 
-    /** Decides what a round does; nothing where the mirror's ACLs are not to be synced. */
+    /** Plans a round; the plan is empty if the mirror's ACLs are not to be synced. */
     AclRound round() {
         AclFacts facts = facts();
         return facts.syncs()
@@ -43,10 +43,10 @@ public record AclReader(
     }
 
     /**
-     * Decides what a sync of the declared scope would do, also where it is not enabled and before anything is mirrored; where
-     * none is declared, of all that can be synced.
+     * Plans a sync of the declared scope, even if the sync is disabled or nothing is mirrored yet. Without a declared scope, it covers all
+     * ACLs that can be synced.
      *
-     * @throws NoAnswerException if a side does not answer, or the source is another cluster than the mirror's
+     * @throws NoAnswerException if a cluster does not respond, or the source is not the mirror's cluster
      */
     AclRound read() {
         AclFacts facts = facts();
@@ -61,7 +61,8 @@ public record AclReader(
         SourceAcls requested = source.get();
         AclAnswer there = await(requested.acls()::read);
         requireSource(facts, there);
-        // Read last: an ACL that an operator added here while the source responded would count as the sync's own.
+        // Read last: an ACL that an operator added on the destination while the source responded would count as the
+        // sync's own.
         AclAnswer here = await(destination::read);
         Set<AclBinding> local = here.acls();
         Set<AclBinding> remote = there.acls();
@@ -85,7 +86,7 @@ public record AclReader(
         return new AclRound(facts, plan, plan.skipped(), new AclSides(situation, null, null)).with(users);
     }
 
-    /** Another cluster's ACLs say nothing of what was removed at the source. */
+    /** Another cluster's ACLs do not show which ACLs were removed on the source. */
     private void requireSource(AclFacts facts, AclAnswer there) {
         String expected = facts.sourceClusterId();
         if (expected != null && !expected.equals(there.clusterId())) {

@@ -29,7 +29,9 @@ final class AclRecords {
 
     private AclRecords() {}
 
-    /** Returns the ACLs of records; what a later release wrote in words that this one does not know cannot be ours to remove. */
+    /**
+     * Returns the ACLs in records. ACLs that a later release wrote with values unknown to this one are omitted, so they are never removed.
+     */
     static Set<AclBinding> acls(Map<RecordKey.AclSync, RecordValue.AclSync> records) {
         Set<AclBinding> found = new HashSet<>();
         records.forEach((key, value) -> {
@@ -52,9 +54,9 @@ final class AclRecords {
     }
 
     /**
-     * Returns what is to be written so that these are recorded; nothing where they are.
+     * Returns the writes that record these ACLs; none if they are already recorded.
      *
-     * @param before what is recorded
+     * @param before the current records
      */
     static List<StateRecord> changes(
             String mirror,

@@ -2,18 +2,18 @@
 package io.kmirrord.daemon.sync.acls;
 
 /**
- * Refusal of a cluster to list or change ACLs or users. Immutable.
+ * A cluster's rejection of a request to list or change ACLs or users. Immutable.
  *
- * @param text of the cluster
+ * @param text the cluster's message
  */
 public record AclRefusal(Kind kind, String text) {
 
     public enum Kind {
-        /** The principal may not. */
+        /** The principal lacks the permission. */
         DENIED,
         /** The cluster has no authorizer, and so no ACLs. */
         NO_AUTHORIZER,
-        /** The cluster's release has no such question. */
+        /** The cluster's version does not support the request. */
         UNSUPPORTED,
         /** The cluster does not accept an ACL. */
         INVALID

@@ -10,9 +10,9 @@ import java.util.Set;
 /**
  * Input and decision of a round. Immutable; pure.
  *
- * @param plan an empty one where a side does not list its ACLs, or nothing is to be synced
- * @param skipped what is not synced, in order
- * @param sides what it was decided of
+ * @param plan empty if a cluster does not list its ACLs, or nothing is to be synced
+ * @param skipped the items that are not synced, in order
+ * @param sides the input of the decision
  */
 public record AclRound(AclFacts facts, AclPlan plan, List<Skipped> skipped, AclSides sides) {
     public AclRound {
@@ -23,7 +23,7 @@ public record AclRound(AclFacts facts, AclPlan plan, List<Skipped> skipped, AclS
                 .toList();
     }
 
-    /** A round that changes nothing and keeps what is recorded. */
+    /** A round that changes nothing and keeps the recorded ACLs. */
     static AclRound nothing(AclFacts facts, List<Skipped> skipped, AclSides sides) {
         AclPlan plan = new AclPlan(
                 Set.of(),
@@ -36,7 +36,7 @@ public record AclRound(AclFacts facts, AclPlan plan, List<Skipped> skipped, AclS
         return new AclRound(facts, plan, skipped, sides);
     }
 
-    /** The same with more that is not synced. */
+    /** Returns this round with additional skipped items. */
     AclRound with(List<Skipped> more) {
         List<Skipped> all = new ArrayList<>(skipped);
         all.addAll(more);

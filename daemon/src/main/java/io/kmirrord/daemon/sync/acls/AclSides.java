@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param compared null where nothing was compared
  * @param source why the source did not list its ACLs, null if it did or they were not requested
- * @param here the same of the destination
+ * @param here the same for the destination
  */
 public record AclSides(
         @Nullable AclSituation compared,

@@ -9,13 +9,13 @@ import org.apache.kafka.common.acl.AclBinding;
 /**
  * Input of a decision about a mirror's ACLs. Immutable.
  *
- * @param source all that the source has
- * @param here all that the destination has
- * @param memory what was added by this mirror and not removed, by whoever coordinated it
- * @param ownTopics names of the state topic and its like
- * @param policy what this host allows, whatever the mirror's settings say
+ * @param source all ACLs of the source
+ * @param here all ACLs of the destination
+ * @param memory the ACLs that this mirror added and has not removed, under any coordinator
+ * @param ownTopics names of the state topic and related topics
+ * @param policy this host's restrictions, regardless of the mirror's settings
  * @param rangesThere whether the source matches ACLs for ranges of addresses
- * @param rangesHere the same of the destination
+ * @param rangesHere the same for the destination
  */
 public record AclSituation(
         Set<AclBinding> source,
@@ -32,7 +32,7 @@ public record AclSituation(
         ownTopics = Set.copyOf(ownTopics);
     }
 
-    /** Of two clusters that match ranges of addresses, where this host allows every ACL. */
+    /** Creates a situation in which both clusters match address ranges, and this host allows every ACL. */
     public AclSituation(
             Set<AclBinding> source, Set<AclBinding> here, AclScope scope, AclMemory memory, Set<String> ownTopics) {
         this(source, here, scope, memory, ownTopics, SourcePolicy.EVERYTHING, true, true);

@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Follows the ACLs of one mirror's source within the scope that the mirror's settings declare, in rounds, for as long as this
- * daemon coordinates the mirror: read the state topic to its end, read both sides, decide, record, change. Nothing is written
- * while nothing changes. Confined to its rounds, one at a time, but for {@link #read}; blocks.
+ * Syncs the ACLs of one mirror's source within the scope that the mirror's settings declare, in rounds, for as long as this daemon
+ * coordinates the mirror: read the state topic to its end, read both sides, decide, record, change. Nothing is written while nothing
+ * changes. Confined to its rounds, one at a time, except for {@link #read}; blocks.
  */
 public final class AclSync {
-    /** Of reports. */
+    /** The subject of reports. */
     public static final String SUBJECT = "acls";
 
     private final Rounds rounds;
@@ -25,7 +25,7 @@ public final class AclSync {
     private final AclWrites writes;
     private final ReportWriter reports;
 
-    /** Makes a sync; parameters as those of {@link AclReader}. */
+    /** Creates a sync; the parameters are those of {@link AclReader}. */
     public AclSync(MirrorState state, Supplier<SourceAcls> source, ClusterAcls destination, Set<String> ownTopics) {
         this.reader = new AclReader(state, source, destination, ownTopics);
         this.writes = new AclWrites(state, destination, reader);

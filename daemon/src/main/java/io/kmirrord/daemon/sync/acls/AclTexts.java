@@ -11,14 +11,14 @@ import org.apache.kafka.common.resource.PatternType;
 
 /** Writes ACLs for operators. Pure. */
 public final class AclTexts {
-    /** Of a list, in one line of a log. */
+    /** The maximum number of ACLs in one log line. */
     private static final int SHOWN = 20;
 
     static final Comparator<AclBinding> ORDER = Comparator.comparing(AclTexts::of);
 
     private AclTexts() {}
 
-    /** Such as {@code ALLOW READ on topic orders- (prefixed) for User:app}; the host where it is a certain one. */
+    /** Formats an ACL, such as {@code ALLOW READ on topic orders- (prefixed) for User:app}; includes the host if it is a specific one. */
     public static String of(AclBinding acl) {
         String resource =
                 acl.pattern().resourceType().name().toLowerCase(Locale.ROOT).replace('_', '-') + " "
@@ -36,7 +36,7 @@ public final class AclTexts {
         return acls.stream().sorted(ORDER).toList();
     }
 
-    /** The first of them, and how many more. */
+    /** Lists the first ACLs, and the number of remaining ones. */
     static String list(Collection<AclBinding> acls) {
         return NameList.first(sorted(acls).stream().map(AclTexts::of).toList(), SHOWN)
                 .joined("; ");

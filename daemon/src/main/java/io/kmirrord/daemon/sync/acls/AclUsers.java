@@ -10,8 +10,8 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Principals of synced ACLs that cannot log in at the destination. Only users with SCRAM credentials can be listed: certificates,
- * tickets and tokens of others are known to no broker. Pure.
+ * Finds the principals of synced ACLs that cannot authenticate on the destination. Only users with SCRAM credentials can be listed: brokers
+ * do not know the certificates, tickets and tokens of other users. Pure.
  */
 final class AclUsers {
     private static final String USER = "User:";
@@ -49,7 +49,9 @@ final class AclUsers {
         return users;
     }
 
-    /** Returns whether a user is missing here. If the source lists no users and this cluster has some, all must be among them. */
+    /**
+     * Returns whether a user is missing on the destination. If the source lists no users and this cluster has some, all must be among them.
+     */
     private static boolean isUnknown(String user, @Nullable Set<String> source, Set<String> here) {
         return !here.contains(user) && (source == null ? !here.isEmpty() : source.contains(user));
     }

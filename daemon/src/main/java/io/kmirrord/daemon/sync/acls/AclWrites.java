@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out what rounds decided, one round after the other. What takes rights comes before what gives some, and of the
- * second waits what is about the same requests as a refused one of the first: at no moment there are more rights than before and
- * after. Confined to one thread; blocks.
+ * Applies the plans of rounds, one round at a time. Changes that revoke permissions precede those that grant them, and a grant waits if it
+ * applies to the same requests as a rejected revocation. Permissions therefore never exceed those before and after the round. Confined to
+ * one thread; blocks.
  */
 record AclWrites(MirrorState state, ClusterAcls destination, AclReader reader) {
     private static final Logger LOG = LoggerFactory.getLogger(AclWrites.class);
@@ -33,7 +33,7 @@ record AclWrites(MirrorState state, ClusterAcls destination, AclReader reader) {
         private final Set<AclBinding> refused = new HashSet<>();
         private boolean denied;
 
-        /** Changes that give rights, without those about requests for which a change that takes rights was refused. */
+        /** Returns the changes that grant permissions, except those that overlap a rejected revocation. */
         private List<AclBinding> unhindered(List<AclBinding> giving) {
             return giving.stream()
                     .filter(acl -> refused.stream()
@@ -42,18 +42,20 @@ record AclWrites(MirrorState state, ClusterAcls destination, AclReader reader) {
         }
     }
 
-    /** Does what a round decided; the result also has what the destination refused. */
+    /** Applies a round's plan; the result includes the changes that the destination rejected. */
     AclRound carryOut(AclRound round) {
         AclPlan plan = round.plan();
         if (plan.isEmpty()) {
             record(round.facts(), plan.memory(), plan.vanished());
             return round;
         }
-        // Asked first: what is recorded as added and was not would be taken for ours if an operator added it by hand.
+        // Checked first: an ACL recorded as added but rejected would count as the sync's own if an operator added it
+        // manually.
         if (!await(destination::mayAlter)) {
             return round.with(List.of(AclNotes.notAlterable("ALTER on the cluster is missing")));
         }
-        // Before the change: whoever goes on after a crash must know what is not the destination's own.
+        // Recorded before the change: after a crash, the next coordinator must know which ACLs are not the
+        // destination's own.
         AclFacts recorded = record(round.facts(), plan.memory(), plan.vanished());
         AclFacts present = reader.facts();
         boolean syncs = present.stillSyncs(round.facts());
@@ -81,7 +83,7 @@ record AclWrites(MirrorState state, ClusterAcls destination, AclReader reader) {
     }
 
     private void change(AclPlan plan, AclMemory memory, Done done) {
-        // One that another mirror took on since the read is for both of them to remove.
+        // An ACL that another mirror has adopted since the read is removed only when neither wants it.
         Function<AclPermissionType, List<AclBinding>> removed = type ->
                 plan.removed(type).stream().filter(acl -> !memory.isOthers(acl)).toList();
         add(plan.added(AclPermissionType.DENY), done);
@@ -129,7 +131,7 @@ record AclWrites(MirrorState state, ClusterAcls destination, AclReader reader) {
             if (refusal.kind() != AclRefusal.Kind.DENIED) {
                 done.skipped.add(AclNotes.refused(acl, added, refusal.text()));
             } else if (!done.denied) {
-                // It is a right on the cluster, and so the same for all of them.
+                // It is a cluster-level permission, so the result is the same for all ACLs.
                 done.denied = true;
                 done.skipped.add(AclNotes.notAlterable(refusal.text()));
             }

@@ -27,9 +27,9 @@ import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
- * ACLs by Kafka's Admin client, some in a request; its own timeouts bound each question.
+ * Accesses ACLs through Kafka's Admin client, in batches. The client's own timeouts bound each request.
  *
- * @param admin made or given with each question; not closed here
+ * @param admin created or supplied for each request; not closed here
  */
 public record AdminAcls(Supplier<CompletableFuture<Admin>> admin) implements ClusterAcls {
     private static final int AT_ONCE = 200;
@@ -48,14 +48,18 @@ public record AdminAcls(Supplier<CompletableFuture<Admin>> admin) implements Clu
                         .thenCombine(
                                 matchesRanges(made),
                                 (answer, ranges) -> new AclAnswer("", ranges, answer.acls(), answer.refusal()))
-                        // After the ACLs: an answer of a cluster that is another by then does not count.
+                        // Read after the ACLs, so that a response does not count if the cluster has changed in the
+                        // meantime.
                         .thenCompose(
                                 answer -> Answers.future(made.describeCluster().clusterId())
                                         .thenApply(id -> new AclAnswer(
                                                 id, answer.addressRanges(), answer.acls(), answer.refusal()))));
     }
 
-    /** Brokers accept and match ranges from a level of the metadata on, whatever their release; those of ZooKeeper have none. */
+    /**
+     * Brokers accept and match ranges from a certain metadata version on, regardless of their release; ZooKeeper-based brokers have no such
+     * version.
+     */
     private static CompletableFuture<Boolean> matchesRanges(Admin admin) {
         return Answers.future(admin.describeFeatures().featureMetadata()).thenApply(features -> {
             FinalizedVersionRange level = features.finalizedFeatures().get(METADATA_VERSION);
@@ -111,7 +115,7 @@ public record AdminAcls(Supplier<CompletableFuture<Admin>> admin) implements Clu
         return refusals(answers);
     }
 
-    /** Each that a filter meant has an answer of its own. */
+    /** Each ACL that a filter matched has its own result. */
     private static Boolean all(DeleteAclsResult.FilterResults results) {
         results.values().forEach(result -> {
             if (result.exception() != null) {
@@ -125,7 +129,7 @@ public record AdminAcls(Supplier<CompletableFuture<Admin>> admin) implements Clu
         return answered(Answers.future(future), done -> Optional.empty(), Optional::of);
     }
 
-    /** Maps an answer or a refusal to a result. Any other error fails the future. */
+    /** Maps a response or a rejection to a result. Any other error fails the future. */
     private static <T, V> CompletableFuture<V> answered(
             CompletableFuture<T> requested, Function<T, V> answer, Function<AclRefusal, V> refused) {
         return requested.handle((value, problem) -> {
@@ -161,7 +165,7 @@ public record AdminAcls(Supplier<CompletableFuture<Admin>> admin) implements Clu
                 });
     }
 
-    /** One request after the other. */
+    /** Sends the requests sequentially. */
     private CompletableFuture<Map<AclBinding, AclRefusal>> inParts(
             List<AclBinding> acls,
             Map<AclBinding, AclRefusal> sum,

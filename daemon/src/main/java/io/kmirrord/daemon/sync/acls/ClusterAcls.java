@@ -6,29 +6,29 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.acl.AclBinding;
 
-/** ACLs of one cluster. Thread-safe; does not block. Fails as a whole where the cluster does not answer. */
+/** ACLs of one cluster. Thread-safe; does not block. Fails as a whole if the cluster does not respond. */
 public interface ClusterAcls {
 
-    /** Asks for all ACLs. */
+    /** Requests all ACLs. */
     CompletableFuture<AclAnswer> read();
 
-    /** Asks for the users that have a SCRAM credential. */
+    /** Requests the users that have a SCRAM credential. */
     CompletableFuture<UserAnswer> users();
 
-    /** Asks whether ACLs may be changed; true where the cluster does not report it. */
+    /** Checks whether ACLs may be changed; true if the cluster does not report it. */
     CompletableFuture<Boolean> mayAlter();
 
     /**
-     * Adds ACLs, each for itself. Idempotent.
+     * Adds ACLs, each independently. Idempotent.
      *
      * @return why some were not added; those that were are left out
      */
     CompletableFuture<Map<AclBinding, AclRefusal>> add(List<AclBinding> acls);
 
     /**
-     * Removes exactly these ACLs and no other that they cover, each for itself. Idempotent.
+     * Removes exactly these ACLs and no other that they cover, each independently. Idempotent.
      *
-     * @return why some were not removed; those that were, and those that were not there, are left out
+     * @return why some were not removed; those that were, and those that did not exist, are left out
      */
     CompletableFuture<Map<AclBinding, AclRefusal>> remove(List<AclBinding> acls);
 }

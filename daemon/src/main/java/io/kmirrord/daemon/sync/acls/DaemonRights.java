@@ -11,12 +11,12 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 
 /**
- * Rights that daemons need at the destination, and the principals that have them. No daemon can ask for its own principal, so whoever has
- * been given by operators what only daemons and operators need is taken for one: a DENY that shut a daemon out of the state
- * topic could never be undone by a sync, which has to write there first. Immutable; pure.
+ * The permissions that daemons need on the destination, and the principals that have them. A daemon cannot query its own principal, so any
+ * principal to which operators granted permissions that only daemons and operators need counts as a daemon. A DENY that locked a daemon out
+ * of the state topic could never be undone by a sync, which must write to that topic first. Immutable; pure.
  *
- * @param topics names of the state topic and its like
- * @param principals that may be daemons, with {@code User:*} where all may
+ * @param topics names of the state topic and related topics
+ * @param principals that may be daemons, with {@code User:*} if any principal may be one
  */
 record DaemonRights(Set<String> topics, Set<String> principals) {
     private static final String ANY = "*";
@@ -34,8 +34,8 @@ record DaemonRights(Set<String> topics, Set<String> principals) {
     }
 
     /**
-     * @param here all that the destination has
-     * @param added what mirrors have added there, which makes nobody a daemon
+     * @param here all ACLs of the destination
+     * @param added the ACLs that mirrors have added, which do not identify a daemon
      */
     static DaemonRights of(Set<AclBinding> here, AclMemory added, Set<String> topics) {
         Set<String> principals = new HashSet<>();
@@ -60,8 +60,8 @@ record DaemonRights(Set<String> topics, Set<String> principals) {
     }
 
     /**
-     * Returns whether an ACL may take from a daemon what it needs. From which hosts and of which operations does not matter:
-     * daemons have no host of which the sync knows, and need nearly all of them.
+     * Returns whether an ACL may deny a permission that a daemon needs. Hosts and operations are ignored: the sync does not know the
+     * daemons' hosts, and daemons need nearly all operations.
      */
     boolean areTakenBy(AclBinding acl) {
         return acl.entry().permissionType() == AclPermissionType.DENY
@@ -70,7 +70,10 @@ record DaemonRights(Set<String> topics, Set<String> principals) {
                 && reaches(acl.pattern());
     }
 
-    /** Groups are those of the source: what daemons commit for all of them is theirs, what is about some is not. */
+    /**
+     * Daemons commit offsets for the source's groups, so a pattern for all groups affects their permissions, but one for specific groups
+     * does not.
+     */
     private boolean reaches(ResourcePattern pattern) {
         return switch (pattern.resourceType()) {
             case TOPIC -> isAll(pattern) || areNamedBy(pattern);
@@ -80,7 +83,7 @@ record DaemonRights(Set<String> topics, Set<String> principals) {
         };
     }
 
-    /** Returns whether a pattern of topics is about one of the daemons' own, by its name or a prefix of it. */
+    /** Returns whether a topic pattern matches one of the daemons' own topics, by name or prefix. */
     boolean areNamedBy(ResourcePattern pattern) {
         return names(pattern, topics);
     }

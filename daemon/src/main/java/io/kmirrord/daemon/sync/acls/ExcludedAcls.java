@@ -21,12 +21,12 @@ final class ExcludedAcls {
     private ExcludedAcls() {}
 
     /**
-     * Returns why one is blocked, empty if it is not.
+     * Returns why an ACL is blocked; empty if it is not.
      *
-     * @param daemons what the daemons need here, and who may be one
+     * @param daemons the daemons' permissions on the destination, and their possible principals
      */
     static Optional<SyncReason> of(AclBinding acl, AclSituation situation, DaemonRights daemons) {
-        // What is not printable is read back from the records otherwise than it was written.
+        // Unprintable characters would not be read back from the records unchanged.
         if (acl.isUnknown() || !Printable.line(acl.toString()).equals(acl.toString())) {
             return Optional.of(SyncReason.UNSUPPORTED);
         }
@@ -52,8 +52,8 @@ final class ExcludedAcls {
     }
 
     /**
-     * Returns whether a mirror may ever have added an ACL. Records claim it, and whoever may write to the state topic can claim it
-     * of what operators did.
+     * Returns whether a mirror may ever have added an ACL. Records claim that it did, but any writer of the state topic can forge that
+     * claim for an operator's ACL.
      */
     static boolean canBeAdded(AclBinding acl, AclSituation situation) {
         DaemonRights names = new DaemonRights(situation.ownTopics(), Set.of());
@@ -68,7 +68,7 @@ final class ExcludedAcls {
                 && acl.entry().principal().equals(EVERYONE);
     }
 
-    /** A prefix that all internal topics begin with is about them too; {@code *} is about topics in general. */
+    /** A prefix that all internal topics start with applies to them too; {@code *} applies to topics in general. */
     private static boolean isInternal(AclBinding acl, DaemonRights daemons) {
         String name = acl.pattern().name();
         boolean prefix = acl.pattern().patternType() == PatternType.PREFIXED;

@@ -4,7 +4,7 @@ package io.kmirrord.daemon.sync.acls;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
 
 /**
- * The ACLs of a source, and which of them this host allows to change here. Immutable.
+ * The ACLs of a source, and which of them this host allows to be changed on the destination. Immutable.
  *
  * @param policy of the source's profile
  */

@@ -30,9 +30,9 @@ import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * Topic or group configs by Kafka's Admin client, some topics or groups in a request.
+ * Accesses topic or group configs through Kafka's Admin client, in batches.
  *
- * @param admin made or given with each question; not closed here
+ * @param admin created or supplied for each request; not closed here
  * @param type of the resources
  */
 public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin, ConfigResource.Type type)
@@ -62,8 +62,8 @@ public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin, ConfigResou
     }
 
     /**
-     * Leaves out what would do harm: each change of min.insync.replicas makes the controller forget which replicas may lead a
-     * partition that has none in sync (KIP-966), and it would stay without a leader for good.
+     * Omits harmful changes: each change of min.insync.replicas makes the controller forget which replicas may lead a partition that has
+     * none in sync (KIP-966), and it would stay without a leader permanently.
      */
     private CompletableFuture<Map<String, ConfigRefusal>> safely(
             Admin admin, List<String> topics, Map<String, ConfigChange> changes) {
@@ -99,7 +99,7 @@ public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin, ConfigResou
         });
     }
 
-    /** One request after the other. */
+    /** Sends the requests sequentially. */
     private static <V> CompletableFuture<Map<String, V>> inParts(
             List<String> topics, Map<String, V> sum, Function<List<String>, CompletableFuture<Map<String, V>>> ask) {
         if (topics.isEmpty()) {
@@ -145,7 +145,7 @@ public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin, ConfigResou
         return topics.stream().map(topic -> new ConfigResource(type, topic)).toList();
     }
 
-    /** Waits for all of them; an answer that is of no topic's own making fails the whole. */
+    /** Waits for all results; an error that is not specific to a topic fails the whole call. */
     private static <T, V> CompletableFuture<Map<String, V>> answers(
             Map<ConfigResource, KafkaFuture<T>> requested,
             Function<T, Optional<V>> answered,

@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Topic configs of one cluster. Thread-safe; does not block. Fails as a whole where the cluster does not answer. */
+/** Topic configs of one cluster. Thread-safe; does not block. Fails as a whole if the cluster does not respond. */
 public interface ClusterConfigs {
 
-    /** Asks for the configs of topics; each of them has an answer. */
+    /** Requests the configs of topics; the result has an entry for each. */
     CompletableFuture<Map<String, ConfigAnswer>> read(Set<String> topics);
 
     /**
-     * Changes configs, those of one topic all or none. Idempotent.
+     * Changes configs, atomically per topic. Idempotent.
      *
      * @return why topics were not changed; those that were are left out
      */

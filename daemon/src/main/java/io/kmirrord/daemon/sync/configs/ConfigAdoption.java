@@ -76,7 +76,7 @@ record ConfigAdoption(RecordValue.@Nullable ConfigSync previous, boolean mirrorF
         return new RecordValue.ConfigSync(0, set, shrinks, false, 0, origins, drift);
     }
 
-    /** A new generation continues the log, so it lacks what the previous one lacked. */
+    /** A new generation continues the log, so it lacks the same records as the previous one. */
     List<ConfigDrift.Removal> removals() {
         return previous == null ? List.of() : previous.drift().removals();
     }
@@ -86,7 +86,7 @@ record ConfigAdoption(RecordValue.@Nullable ConfigSync previous, boolean mirrorF
         return shortfalls(source, here, settings).anyMatch(harm -> harm.key().equals(key));
     }
 
-    /** A policy under which this topic retains everything is none: replacing it would only remove history. */
+    /** A policy under which this topic retains everything is not a shortfall: replacing it would only remove history. */
     private static Stream<ExpectedConfigs.Harm> shortfalls(
             TopicConfigs source, TopicConfigs here, ConfigSettings settings) {
         return ExpectedConfigs.of(source, here, settings, ConfigOrigins.NONE).harms(here).stream()

@@ -11,7 +11,7 @@ import java.util.TreeSet;
  * A change of a topic's configs. Immutable.
  *
  * @param set by key
- * @param removed keys that are to have no value of the topic's own any more
+ * @param removed keys whose topic-level value is deleted
  */
 public record ConfigChange(Map<String, String> set, Set<String> removed) {
     public ConfigChange {
@@ -27,7 +27,7 @@ public record ConfigChange(Map<String, String> set, Set<String> removed) {
         return set.containsKey(key) || removed.contains(key);
     }
 
-    /** Returns the same key by key, in order. */
+    /** Returns the change split by key, in order. */
     NavigableMap<String, ConfigChange> singly() {
         NavigableMap<String, ConfigChange> single = new TreeMap<>();
         set.forEach((key, value) -> single.put(key, new ConfigChange(Map.of(key, value), Set.of())));

@@ -33,11 +33,11 @@ import org.jspecify.annotations.Nullable;
  * Input of a mirror's config sync from the state topic, copied out of the view. Immutable.
  *
  * @param settings null if the mirror's settings cannot be used
- * @param topics of the mirror that should be its topics, by name; none that another mirror has by now
- * @param elsewhere names of the mirrors that have topics by now which this one should have too, by topic
- * @param outdated keys of other generations, which nobody needs
- * @param reports about configs, one of each daemon that ever coordinated the mirror
- * @param driftReports the same of the {@link DriftWatch}
+ * @param topics the mirror's desired topics, by name, except those that another mirror now owns
+ * @param elsewhere the names of the other mirrors that now own some of this mirror's desired topics, by topic
+ * @param outdated keys of other generations, which are no longer needed
+ * @param reports about configs, one from each daemon that ever coordinated the mirror
+ * @param driftReports the same for the {@link DriftWatch}
  */
 record ConfigFacts(
         @Nullable MirrorSettings settings,
@@ -59,9 +59,9 @@ record ConfigFacts(
     /**
      * A topic.
      *
-     * @param followed its desired state is MIRRORING and some of it is in that state: not while it is PAUSED, and not while all of it is
-     *     FAILED, as where the source has another topic of that name
-     * @param largeBatches a partition is FAILED since a batch is larger than a segment here
+     * @param followed its desired state is MIRRORING and some partition is in that state: false while it is PAUSED, or while all partitions
+     *     are FAILED, as when the source has another topic of that name
+     * @param largeBatches a partition is FAILED because a batch is larger than a segment on the destination
      * @param adoption null once the generation has a record
      * @param verified the last verification of each partition; empty unless all have one and the topic has removals
      */
@@ -86,7 +86,7 @@ record ConfigFacts(
         }
     }
 
-    /** The same with what was recorded since. */
+    /** Returns these facts with the records written since. */
     ConfigFacts with(Map<String, RecordValue.ConfigSync> recorded) {
         Map<String, Topic> now = new HashMap<>(topics);
         recorded.forEach((name, memory) -> now.computeIfPresent(name, (same, topic) -> topic.with(memory)));
@@ -102,7 +102,7 @@ record ConfigFacts(
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether a topic is still to be followed as it was before. */
+    /** Returns whether a topic is still to be synced as before. */
     boolean stillFollows(String name, @Nullable Topic before) {
         Topic topic = topics.get(name);
         return topic != null && before != null && topic.followed() && topic.generation() == before.generation();
@@ -186,7 +186,7 @@ record ConfigFacts(
         return newest;
     }
 
-    /** The record of an earlier generation is needed until the present one has its own. */
+    /** The record of an earlier generation is needed until the current one has its own. */
     private static List<RecordKey> outdated(Set<RecordKey.ConfigSync> keys, Map<String, DesiredTopic> desiredStates) {
         List<RecordKey> outdated = new ArrayList<>();
         for (RecordKey.ConfigSync key : keys) {
@@ -208,7 +208,7 @@ record ConfigFacts(
         }
     }
 
-    /** Topics that another mirror has: the one that has them by the newest desired state. */
+    /** Returns the topics that another mirror owns, according to the newest desired state. */
     private static Map<String, Other> elsewhere(StateView view, String mirror) {
         Map<String, Other> taken = new HashMap<>();
         view.mirrors().stream()

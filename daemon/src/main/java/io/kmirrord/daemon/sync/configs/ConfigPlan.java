@@ -9,12 +9,12 @@ import java.util.Map;
 /**
  * Decides on the configs of one mirror topic. Immutable; {@link #of} is pure.
  *
- * @param memory to be recorded before the change; the one that was there where nothing is to be recorded
- * @param setBack what others changed here of keys under sync, for the log
- * @param skipped what is not as at the source, in order
+ * @param memory to be recorded before the change; the existing record if nothing is to be recorded
+ * @param setBack synced keys that were changed externally on the destination, for the log
+ * @param skipped the configs that differ from the source's, in order
  */
 public record ConfigPlan(ConfigChange change, ConfigSync memory, List<String> setBack, List<Skipped> skipped) {
-    /** Before anything was taken over. */
+    /** The record before any config was synced. */
     public static final ConfigSync NOTHING_TAKEN = new ConfigSync(0, Map.of(), Map.of(), false, 0);
 
     public ConfigPlan {
@@ -23,11 +23,11 @@ public record ConfigPlan(ConfigChange change, ConfigSync memory, List<String> se
     }
 
     /**
-     * Decides.
+     * Computes the plan.
      *
-     * <p>Keys that the source has set on the topic, and those that the mirror's settings name, are under sync: the topic gets
-     * the value, and loses the key with the source. A key that is neither, and was never taken over, is the destination's
-     * own. What lets this copy keep less than it does waits, unless the mirror's settings ask for it.
+     * <p>Keys that the source has set on the topic, and keys that the mirror's settings name, are synced: the topic gets the value, and
+     * loses the key when the source does. Any other key that was never synced is the destination's own. A change that makes the mirror
+     * topic retain less is delayed, unless the mirror's settings request it.
      */
     public static ConfigPlan of(ConfigSituation situation) {
         return new ConfigPlanner(situation).plan();

@@ -16,11 +16,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers the plan of one topic, key by key. Used once, by one thread; nothing else depends on it. */
+/** Builds the plan of one topic, key by key. Used once, by one thread; nothing else depends on it. */
 final class ConfigPlanner {
     private static final String UNCLEAN_ELECTION = "unclean.leader.election.enable";
     private static final String SEGMENT_BYTES = "segment.bytes";
-    /** Kafka's default, and more than any batch has. */
+    /** Kafka's default, which is larger than any batch. */
     private static final int LARGE_SEGMENT = 1 << 30;
 
     private final ConfigSituation now;
@@ -151,8 +151,8 @@ final class ConfigPlanner {
     }
 
     /**
-     * Returns what a former source still keeps. A config in which both clusters differ stays each cluster's own, also when the source
-     * changes it, unless this topic would then retain or accept less. One that had the same effect on both is synced again from its
+     * Returns the configs that a former source still keeps. A config in which both clusters differ stays each cluster's own, also when the
+     * source changes it, unless this topic would then retain or accept less. One that had the same effect on both is synced again from its
      * next change.
      */
     private ConfigOrigins.@Nullable Reversal reversal() {
@@ -185,13 +185,13 @@ final class ConfigPlanner {
         return own;
     }
 
-    /** @param target null: the source has none any more, and it was taken over from there */
+    /** @param target null if the key was synced from the source, which no longer has it */
     private void decide(String key, @Nullable String target) {
         String topic = now.topic();
         String here = now.here().own().get(key);
         String before = now.memory().set().get(key);
         if (target == null && !settings.takes(key)) {
-            // Excluded since it was taken over: the destination's own from now on.
+            // Excluded since it was synced, so it is the destination's own from now on.
             return;
         }
         if (target != null && !now.here().knows(key)) {
@@ -208,8 +208,8 @@ final class ConfigPlanner {
             take(key, before);
             return;
         }
-        // The source still has what was taken over: somebody changed it here, and what the source has is no mistake of
-        // late.
+        // The source still has the synced value: it was changed on the destination, and the source's value is not a
+        // recent mistake.
         boolean changedHere = before != null && ConfigValues.same(before, target);
         boolean requested = changedHere || settings.overrides().containsKey(key);
         if (!requested && waits(key, target)) {
@@ -229,8 +229,8 @@ final class ConfigPlanner {
     }
 
     /**
-     * Returns whether the topic holds batches from before its segments became as small as they are at the source: found by a copy that
-     * failed, and remembered for as long as the source has the same value.
+     * Returns whether the topic has batches from before its segment size was reduced on the source. A replication failure reveals this, and
+     * it is remembered as long as the source has the same value.
      */
     private boolean needsLargeSegments(@Nullable String target) {
         Shrink known = now.memory().shrinks().get(SEGMENT_BYTES);
@@ -253,7 +253,7 @@ final class ConfigPlanner {
         }
     }
 
-    /** Returns whether a change would let this copy keep less, and must not be made yet. */
+    /** Returns whether a change would make the mirror topic retain less, and must not be made yet. */
     private boolean waits(String key, @Nullable String target) {
         String kept = now.here().effective(key);
         String left = target == null ? now.here().inherited().get(key) : target;
@@ -289,13 +289,16 @@ final class ConfigPlanner {
         return true;
     }
 
-    /** Notes what waits, for as long as the source has it and this copy does not: what it deletes there is kept here. */
+    /**
+     * Records a delayed change as long as the source has it and the mirror topic does not. Records that it deletes on the source are
+     * retained on the destination.
+     */
     private Shrink remember(String key, @Nullable String target) {
         Shrink shrink = now.memory().shrinks().get(key);
         if (shrink == null || shrink.sinceMs() == Shrink.KEPT || !Objects.equals(shrink.value(), target)) {
             shrink = new Shrink(target, now.nowMs());
         }
-        // Also when it is due: until it was seen done, a try that fails must not begin the delay anew.
+        // Also when it is due: until the change is confirmed, a failed attempt must not restart the delay.
         shrinks.put(key, shrink);
         return shrink;
     }

@@ -2,20 +2,20 @@
 package io.kmirrord.daemon.sync.configs;
 
 /**
- * Refusal of a cluster to list or change configs of a topic. Immutable.
+ * A cluster's rejection of a request to list or change a topic's configs. Immutable.
  *
- * @param text of the cluster
+ * @param text the cluster's message
  */
 public record ConfigRefusal(Kind kind, String text) {
 
     public enum Kind {
-        /** The principal may not. */
+        /** The principal lacks the permission. */
         DENIED,
         /** There is no such topic. */
         MISSING,
         /** The cluster does not accept a value. */
         INVALID,
-        /** It would do harm now, and is done later. */
+        /** The change would be harmful now, and is applied later. */
         NOT_NOW
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Input and decision of a round. Immutable; pure.
  *
- * @param plans by topic, of those that are followed and whose configs are known on both sides
+ * @param plans by topic, of those that are synced and whose configs are known on both sides
  * @param situations from which the plans were made
  * @param skipped topics that were skipped, with reasons, in order
  */
@@ -62,7 +62,7 @@ record ConfigRound(
         return changed;
     }
 
-    /** Topics whose configs at the source are needed. */
+    /** Topics whose configs on the source are needed. */
     static Set<String> requested(ConfigFacts facts, Map<String, ConfigAnswer> here) {
         Set<String> requested = new TreeSet<>();
         facts.topics().forEach((name, topic) -> {
@@ -91,7 +91,7 @@ record ConfigRound(
         return adopted;
     }
 
-    /** @param refused by topic and key, what the destination refused lately */
+    /** @param refused the values that the destination recently rejected, by topic and key */
     static ConfigRound of(
             ConfigFacts facts,
             MirrorSettings settings,
@@ -108,7 +108,7 @@ record ConfigRound(
             ConfigRefusal denied = refusal(source.get(name));
             TopicConfigs local = configs(here.get(name));
             TopicConfigs there = configs(source.get(name));
-            // A topic that is missing on a side is its partitions' to report.
+            // A topic that is missing in either cluster is reported by its partitions.
             if (unreadable != null && unreadable.kind() != ConfigRefusal.Kind.MISSING) {
                 skipped.add(ConfigNotes.notReadable(name, unreadable));
             } else if (topic.memory().remoteStorage()) {
@@ -136,14 +136,14 @@ record ConfigRound(
         return new ConfigRound(facts, plans, compared, skipped);
     }
 
-    /** The same with what the destination refused to change. */
+    /** Returns this round with the changes that the destination rejected. */
     ConfigRound with(List<Skipped> more) {
         List<Skipped> all = new ArrayList<>(skipped);
         all.addAll(more);
         return new ConfigRound(facts, plans, situations, all);
     }
 
-    /** Topics of which something is to be recorded or changed, in order. */
+    /** The topics that need a record or a change, in order. */
     List<String> due() {
         return plans.keySet().stream()
                 .filter(name -> !plan(name).change().isEmpty()
@@ -165,7 +165,7 @@ record ConfigRound(
         return topic == null || memory.equals(topic.memory()) ? null : memory;
     }
 
-    /** Returns what is expected of a topic from now on. */
+    /** Returns the configs expected of a topic from now on. */
     Map<String, String> expected(String topic) {
         ConfigSituation now = Objects.requireNonNull(situations.get(topic));
         return ExpectedConfigs.of(

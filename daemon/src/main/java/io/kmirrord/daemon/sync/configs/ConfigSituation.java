@@ -9,9 +9,9 @@ import java.util.Map;
  * Input of a decision about a topic's configs. Immutable.
  *
  * @param supportsUncleanElection the mirror's setting, for reports
- * @param memory what was taken over in the topic's present generation, by whoever coordinated the mirror
- * @param largeBatches a batch of the source is larger than a segment here
- * @param refused by key, what the destination refused lately
+ * @param memory the configs synced in the topic's current generation, under any coordinator
+ * @param largeBatches a batch of the source is larger than a segment on the destination
+ * @param refused the values that the destination recently rejected, by key
  * @param nowMs wall clock
  */
 public record ConfigSituation(

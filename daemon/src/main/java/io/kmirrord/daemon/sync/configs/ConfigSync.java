@@ -31,13 +31,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the topic configs of one mirror's source, in rounds, for as long as this daemon coordinates the mirror: read the
- * state topic to its end, read both sides, decide, record, change. Nothing is written while nothing changes. What a former
- * coordinator changes late is set right by the next round. Confined to one thread; blocks.
+ * Syncs the topic configs of one mirror's source, in rounds, for as long as this daemon coordinates the mirror: read the state topic to its
+ * end, read both sides, decide, record, change. Nothing is written while nothing changes. The next round corrects any late change by a
+ * former coordinator. Confined to one thread; blocks.
  */
 public final class ConfigSync {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigSync.class);
-    /** Of reports. */
+    /** The subject of reports. */
     public static final String SUBJECT = "configs";
 
     private final MirrorState state;
@@ -50,9 +50,9 @@ public final class ConfigSync {
     private final ReportWriter reports;
 
     /**
-     * @param source the mirror's, as it is at the time of asking; may block
+     * @param source supplies the mirror's current source; may block
      * @param formerMirrors reads which of some topics the source has mirrored from this cluster; blocks
-     * @param topicIds asks the destination for the ids of topics; one that does not exist is not in the answer
+     * @param topicIds requests topic ids from the destination; nonexistent topics are omitted
      * @param complete selects the topics that have all older records that their source retains; blocks
      */
     public ConfigSync(
@@ -165,7 +165,7 @@ public final class ConfigSync {
         return facts.with(adopted);
     }
 
-    /** Recorded whatever the source says: daemons that copy into such a topic read it. */
+    /** Recorded regardless of the source's response, because daemons that replicate into such a topic read it. */
     private ConfigFacts remoteStorage(ConfigFacts facts, Map<String, ConfigAnswer> here) {
         long nowMs = state.nowMs();
         List<Integer> old = state.readOwn(view -> TieredSupport.missing(view, nowMs));

@@ -18,7 +18,7 @@ public final class ConfigValues {
     /** The config that limits the size of a batch. */
     static final String MAX_BYTES = "max.message.bytes";
 
-    /** Keys whose value decides what is kept, and what is taken from producers. */
+    /** The keys that determine which records are retained, and which are accepted from producers. */
     static final List<String> INHERITED = List.of(
             CLEANUP, "delete.retention.ms", MAX_BYTES, "min.compaction.lag.ms", "retention.bytes", "retention.ms");
 
@@ -31,7 +31,7 @@ public final class ConfigValues {
 
     private ConfigValues() {}
 
-    /** Returns whether two are the same: a cluster reports a value in its own spelling, not as it was given. */
+    /** Returns whether two values are equivalent: a cluster reports a value in its own format, not as it was set. */
     public static boolean same(@Nullable String one, @Nullable String two) {
         return Objects.equals(one, two)
                 || (one != null && two != null && spelled(one).equals(spelled(two)));
@@ -51,16 +51,15 @@ public final class ConfigValues {
         try {
             return new BigDecimal(part).stripTrailingZeros().toPlainString();
         } catch (NumberFormatException e) {
-            // Not a number: it means what it says.
+            // Not a number, so it is compared literally.
             return part;
         }
     }
 
     /**
-     * Returns whether a log may keep less under the second value than under the first: a shorter or smaller retention,
-     * where -1 is without end, a cleanup that begins to delete or to compact, or, where a log is compacted, a shorter
-     * time before records are compacted or tombstones are removed. What only hastens what may be done already is none
-     * of it.
+     * Returns whether a log may retain less under the second value than under the first: a shorter or smaller retention, where -1 is
+     * unlimited, a cleanup that starts to delete or to compact, or, where a log is compacted, a shorter time before records are compacted
+     * or tombstones are removed. A change that only speeds up an already permitted cleanup does not count.
      *
      * @param before in effect, null if it is not known
      * @param after in effect, null if it is not known
@@ -78,8 +77,8 @@ public final class ConfigValues {
     }
 
     /**
-     * Returns whether the second of two clusters keeps less of a log than the first, or takes less of its producers. A
-     * value that a cluster does not report cannot be compared.
+     * Returns whether the second of two clusters retains less of a log than the first, or accepts less from producers. A value that a
+     * cluster does not report cannot be compared.
      *
      * @param policy of the log's cleanup in the second, null if it is not known
      */
@@ -107,7 +106,7 @@ public final class ConfigValues {
                 && Arrays.stream(policy.split(",", -1)).map(String::trim).anyMatch(cleanup::equals);
     }
 
-    /** Without end: more than any other. What is no number is left to the cluster to refuse. */
+    /** Unlimited is larger than any other value. A non-numeric value is left for the cluster to reject. */
     static BigDecimal amount(String value) {
         BigDecimal endless = BigDecimal.valueOf(Long.MAX_VALUE);
         try {

@@ -25,12 +25,12 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries out what rounds decided, and remembers what the destination refused. Confined to one thread; blocks. */
+/** Applies the plans of rounds, and remembers the values that the destination rejected. Confined to one thread; blocks. */
 final class ConfigWrites {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigWrites.class);
     /** Topics that are recorded and changed together. */
     private static final int AT_ONCE = 200;
-    /** After which a value that was refused is tried again: the brokers may have another release by then. */
+    /** The time after which a rejected value is retried, because the brokers may have been upgraded. */
     private static final long REFUSED_AGAIN_MS =
             LongTimers.of(Duration.ofMinutes(10)).toMillis();
 
@@ -55,7 +55,7 @@ final class ConfigWrites {
         return state.read(view -> ConfigFacts.read(view, state.mirror())).orElse(ConfigFacts.NONE);
     }
 
-    /** By topic and key, what the destination refused lately. */
+    /** The values that the destination recently rejected, by topic and key. */
     Map<String, Map<String, RefusedValue>> refused() {
         long now = state.nowMs();
         refused.values().forEach(keys -> keys.values().removeIf(one -> now - one.atMs() >= REFUSED_AGAIN_MS));
@@ -74,7 +74,7 @@ final class ConfigWrites {
         drift.record(records);
     }
 
-    /** Does what a round decided; the result also has what the destination refused. */
+    /** Applies a round's plan; the result includes the changes that the destination rejected. */
     ConfigRound carryOut(ConfigRound round) {
         List<Skipped> refusals = new ArrayList<>();
         List<String> due = round.due();
@@ -107,7 +107,7 @@ final class ConfigWrites {
                 changes.put(topic, round.plan(topic).change());
             }
         }
-        // Before the change: whoever goes on after a crash must know what is the source's.
+        // Recorded before the change: after a crash, the next coordinator must know which configs came from the source.
         record(round.facts(), memories);
         if (!changes.isEmpty()) {
             removeOthers(round.facts(), changes);
@@ -115,7 +115,7 @@ final class ConfigWrites {
         }
     }
 
-    /** A topic that was stopped since it was checked is its clients', and one that was made anew is not the mirror's. */
+    /** A topic that was stopped since the check belongs to its clients, and a recreated topic does not belong to the mirror. */
     private void removeOthers(ConfigFacts before, Map<String, ConfigChange> changes) {
         Map<String, UUID> ids = await(() -> topicIds.apply(Set.copyOf(changes.keySet())));
         ConfigFacts now = facts();
@@ -161,7 +161,7 @@ final class ConfigWrites {
         }
     }
 
-    /** Tries key by key what was refused together, so that one value does not keep the others away: a key of each topic at once. */
+    /** Retries a rejected change key by key, so that one value does not block the others. Each request has one key of each topic. */
     private void changeSingly(Map<String, NavigableMap<String, ConfigChange>> left, List<Skipped> refusals) {
         while (!left.isEmpty()) {
             Map<String, String> keys = new HashMap<>();

@@ -13,7 +13,7 @@ import java.util.Set;
 /**
  * The settings and the record of the configs of a mirror topic. Immutable.
  *
- * @param memory of the topic's present generation
+ * @param memory of the topic's current generation
  */
 public record DeclaredConfigs(ConfigSettings settings, RecordValue.ConfigSync memory) {
     /** Reads a view, on its thread. Returns them by topic; none if the mirror's settings are invalid. */

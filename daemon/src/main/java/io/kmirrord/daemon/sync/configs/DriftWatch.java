@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * and fails with {@code NoAnswerException}.
  */
 public final class DriftWatch {
-    /** Of reports. */
+    /** The subject of reports. */
     public static final String SUBJECT = "drift";
 
     private static final Logger LOG = LoggerFactory.getLogger(DriftWatch.class);
@@ -162,7 +162,7 @@ public final class DriftWatch {
         return new Checked(facts, here, items, state.nowMs());
     }
 
-    /** Changes what is recorded of the topics that are still in the generation of {@code known}. */
+    /** Changes the records of the topics that are still in the generation of {@code known}. */
     synchronized void update(
             ConfigFacts known, Set<String> topics, BiFunction<String, ConfigDrift, ConfigDrift> change) {
         if (topics.isEmpty()) {

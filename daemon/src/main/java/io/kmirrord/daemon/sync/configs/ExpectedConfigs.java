@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.config.TopicConfig;
 
 /**
- * The configs that decide what a mirror topic retains and accepts: the source's, unless the mirror's settings declare a difference.
+ * The configs that determine what a mirror topic retains and accepts: the source's, unless the mirror's settings declare a difference.
  * Immutable; pure.
  *
  * @param values by key; a key that is absent may have any value

@@ -48,7 +48,7 @@ public final class GroupConfigSync {
         this.destination = destination;
     }
 
-    /** Syncs the configs of groups, and returns what is not synced. A cluster that does not respond is reported too. */
+    /** Syncs the configs of groups, and returns the items that are not synced. A cluster that does not respond is reported too. */
     public List<Skipped> run(ClusterConfigs source, Set<String> groups, RemovalDelay delay, long nowMs) {
         synced.keySet().retainAll(groups);
         failing.retainAll(groups);

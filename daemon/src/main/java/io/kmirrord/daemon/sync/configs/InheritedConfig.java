@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A topic config that both clusters leave to broker defaults, where the default here retains or accepts less than the
- * source's. These are the defaults that {@link RetentionConfigs} does not apply, so they have to be reported. Immutable.
+ * A topic config that both clusters leave to broker defaults, where the destination's default retains or accepts less than the source's.
+ * These are the defaults that {@link RetentionConfigs} does not apply, so they have to be reported. Immutable.
  *
- * @param there what holds at the source
- * @param here what holds at the destination
+ * @param there the effective value on the source
+ * @param here the effective value on the destination
  * @param topics in order, at least one
  */
 public record InheritedConfig(String key, String there, String here, List<String> topics) {
-    /** Topics that are named. */
+    /** The maximum number of topics that are named. */
     private static final int SHOWN = 5;
 
     private static final Comparator<InheritedConfig> ORDER = Comparator.comparing(InheritedConfig::key)
@@ -30,7 +30,7 @@ public record InheritedConfig(String key, String there, String here, List<String
         topics = List.copyOf(topics);
     }
 
-    /** Finds all that differ so, in order: one for all topics that have the same difference. Pure. */
+    /** Finds all such differences, in order, with one entry for all topics that share a difference. Pure. */
     public static List<InheritedConfig> of(Collection<ConfigSituation> situations) {
         Map<InheritedConfig, List<String>> found = new TreeMap<>(ORDER);
         situations.stream()
@@ -68,7 +68,7 @@ public record InheritedConfig(String key, String there, String here, List<String
                         here.effective(ConfigValues.CLEANUP));
     }
 
-    /** Such as {@code orders, pay}; of many the first and how many more. */
+    /** Lists the topics, such as {@code orders, pay}; if there are many, the first ones and the number of the rest. */
     public String names() {
         return NameList.first(topics, SHOWN).text();
     }

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A value that the destination does not accept. Immutable.
  *
- * @param value null: the key cannot be removed
- * @param text of the destination
- * @param atMs when it was refused, wall clock
+ * @param value null if the removal of the key was rejected
+ * @param text the destination's message
+ * @param atMs when it was rejected, wall clock
  */
 public record RefusedValue(@Nullable String value, String text, long atMs) {}

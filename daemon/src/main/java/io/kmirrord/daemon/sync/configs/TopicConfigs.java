@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Configs of a topic in one cluster. Immutable.
  *
  * @param own set on the topic itself
- * @param inherited what holds where nothing is set on the topic, of every key that the cluster knows; empty for a value
- *     that it does not report
+ * @param inherited the default that applies if the topic sets no value, for every key that the cluster knows; empty for a value that it
+ *     does not report
  */
 public record TopicConfigs(Map<String, String> own, Map<String, String> inherited) {
     public TopicConfigs {
@@ -23,13 +23,13 @@ public record TopicConfigs(Map<String, String> own, Map<String, String> inherite
         return inherited.containsKey(key);
     }
 
-    /** Returns the value that holds, null for a key that the cluster does not know. */
+    /** Returns the effective value, null for a key that the cluster does not know. */
     public @Nullable String effective(String key) {
         String value = own.get(key);
         return value == null ? inherited.get(key) : value;
     }
 
-    /** Returns whether a cleaner removes records of which there is a newer one. */
+    /** Returns whether the log cleaner removes superseded records. */
     public boolean isCompacted() {
         String policy = effective(TopicConfig.CLEANUP_POLICY_CONFIG);
         return policy != null && policy.contains(TopicConfig.CLEANUP_POLICY_COMPACT);
@@ -41,7 +41,7 @@ public record TopicConfigs(Map<String, String> own, Map<String, String> inherite
         return policy != null && policy.contains(TopicConfig.CLEANUP_POLICY_DELETE);
     }
 
-    /** Returns whether a switch is on. */
+    /** Returns whether a boolean config is true. */
     public boolean isTrue(String key) {
         return Boolean.parseBoolean(effective(key));
     }

@@ -45,7 +45,7 @@ record TopicDrift(TopicConfigs here, ExpectedConfigs expected, ConfigSettings se
                         || ConfigValues.same(value, expected.values().get(key)));
     }
 
-    /** What a short lag removed early, the source may remove too once its own lag has elapsed. */
+    /** The source may also remove the records that a short lag removed early, once its own lag has elapsed. */
     private boolean isOvertaken(Removal removal, long nowMs) {
         String lag = expected.values().get(removal.key());
         return isOfLag(removal)

@@ -19,19 +19,19 @@ import java.util.Set;
 import org.apache.kafka.common.acl.AclBinding;
 import org.jspecify.annotations.Nullable;
 
-/** Compares ACLs in the declared scope by what a sync of them would do: the dry run of it. Pure. */
+/** Compares the ACLs in the declared scope by a dry run of their sync. Pure. */
 public final class AclComparison {
-    /** ACLs that work at the source, and that clients here will miss. */
+    /** ACLs that are effective on the source, and that clients will lack on the destination. */
     private static final Set<String> LACKING =
             Set.of(SyncReason.ADDRESS_RANGE.name(), SyncReason.LIMITED_AT_SOURCE.name());
 
     private AclComparison() {}
 
     /**
-     * Compares.
+     * Compares the ACLs.
      *
-     * @param round of a sync that was decided and not carried out
-     * @param synced whether rounds are carried out at present
+     * @param round of a sync that was planned but not applied
+     * @param synced whether rounds are currently applied
      */
     public static Part of(AclRound round, boolean synced) {
         AclRefusal source = round.sides().source();

@@ -23,8 +23,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Compares what is set on a topic itself, where which of it is meant to differ is what the sync would do, and what brokers
- * set for topics without, where less is kept or taken here. Pure.
+ * Compares topic-level configs, using the sync's plan to determine which differences are intended. Also compares the broker defaults of
+ * topics without such configs, where the destination retains or accepts less. Pure.
  */
 public final class ConfigComparison {
     private static final Set<SyncReason> INTENDED =
@@ -36,10 +36,10 @@ public final class ConfigComparison {
     private record Note(String text, boolean intended) {}
 
     /**
-     * Compares.
+     * Compares one topic's configs.
      *
-     * @param now what a round of the sync would decide about the topic
-     * @param followed whether rounds do decide about it at present
+     * @param now the input from which a sync round would plan the topic
+     * @param followed whether rounds currently sync the topic
      * @param reported reports of the last round on keys, by topic and key as {@link Skipped#name} has them
      */
     public static List<Difference> of(ConfigSituation now, boolean followed, Map<String, String> reported) {
@@ -77,7 +77,7 @@ public final class ConfigComparison {
         return found;
     }
 
-    /** Compares what holds where topics have nothing of their own; one difference for all topics that have the same. */
+    /** Compares the defaults that topics inherit, with one difference for all topics that share it. */
     public static List<Difference> inherited(Collection<ConfigSituation> situations) {
         return InheritedConfig.of(situations).stream()
                 .map(config -> Difference.of(

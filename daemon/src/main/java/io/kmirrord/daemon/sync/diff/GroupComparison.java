@@ -16,15 +16,15 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares what groups have committed for partitions of mirror topics. Epochs and metadata of offsets are not compared: one
- * that was brought into the log has neither. Immutable; pure.
+ * Compares the committed offsets of groups for partitions of mirror topics. Epochs and metadata are not compared, because an offset that
+ * was clamped to the log's range has neither. Immutable; pure.
  *
  * @param states of the partitions that are compared
- * @param source what groups that the mirror means have committed there, by group; read before those here
- * @param here the same of the destination
- * @param kinds of groups here
+ * @param source the committed offsets of the mirror's groups on the source, by group; read before the destination's
+ * @param here the same for the destination
+ * @param kinds of the groups on the destination
  * @param reported groups that the last round of the sync skipped, by group, and by group and partition
- * @param syncing the last round is not longer ago than some intervals
+ * @param syncing whether the last round ran within a few intervals
  * @param intervalMs between two rounds
  */
 public record GroupComparison(

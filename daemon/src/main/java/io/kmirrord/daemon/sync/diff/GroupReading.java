@@ -23,11 +23,11 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * Groups of one side. Immutable.
  *
- * @param offsets of the groups that the mirror means
+ * @param offsets of the groups in the mirror's scope
  */
 public record GroupReading(GroupList list, GroupOffsets offsets) {
 
-    /** Asks a cluster for groups, then for their offsets; blocks. */
+    /** Requests a cluster's groups, and then their offsets; blocks. */
     public static GroupReading of(ClusterGroups cluster, GroupScope scope) {
         GroupList list = await(() -> cluster.list(scope));
         return new GroupReading(list, await(() -> cluster.offsets(scope.of(list))));
@@ -47,7 +47,7 @@ public record GroupReading(GroupList list, GroupOffsets offsets) {
                 new HashMap<>(here.offsets().offsets());
         theirs.keySet().removeAll(here.offsets().failed().keySet());
         ours.keySet().removeAll(source.offsets().failed().keySet());
-        // Those of a coordinator that is silent may be there all the same.
+        // The groups of an unresponsive coordinator may still exist.
         if (!here.list().problems().isEmpty()) {
             theirs.keySet().retainAll(here.list().groups().keySet());
         }

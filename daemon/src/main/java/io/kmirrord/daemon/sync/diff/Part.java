@@ -13,12 +13,12 @@ public record Part(List<Difference> differences, List<Unread> unread) {
         unread = List.copyOf(unread);
     }
 
-    /** One of which nothing was left unread. */
+    /** Creates a part that was read completely. */
     public static Part of(List<Difference> differences) {
         return new Part(differences, List.of());
     }
 
-    /** One of which nothing could be compared. */
+    /** Creates a part in which nothing could be compared. */
     public static Part unread(List<Unread> unread) {
         return new Part(List.of(), unread);
     }

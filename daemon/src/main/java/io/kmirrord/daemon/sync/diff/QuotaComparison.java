@@ -36,7 +36,7 @@ public final class QuotaComparison {
         return found;
     }
 
-    /** As an operator gave it, which is without a fraction as a rule. */
+    /** Formats a value as an operator would enter it, usually without a fraction. */
     private static @Nullable String text(@Nullable Double value) {
         return value == null
                 ? null

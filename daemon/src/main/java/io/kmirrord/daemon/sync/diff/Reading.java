@@ -20,16 +20,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer of one side on a subject, or why there is none; exactly one is not null. Immutable.
+ * One cluster's response on a subject, or why there is none; exactly one is not null. Immutable.
  *
- * @param problem without what futures wrap around it
+ * @param problem without the future's wrapper exceptions
  */
 public record Reading<T>(@Nullable T value, @Nullable Throwable problem) {
     private static final String THREAD = "kmirrord-diff";
 
     /**
-     * Asks on a thread of its own, and waits for a time at most; never fails. A request in flight is not cancelled
-     * after that.
+     * Runs a query on its own thread, and waits for a limited time; never fails. A request in flight is not cancelled after that.
      *
      * @param question may block
      */
@@ -43,7 +42,7 @@ public record Reading<T>(@Nullable T value, @Nullable Throwable problem) {
         }
     }
 
-    /** Compares with what is known of the other side already, if this one is known. */
+    /** Compares this side, if it was read, with the already known other side. */
     public Part compared(Subject subject, Side side, Function<T, Part> comparison) {
         return value == null
                 ? Part.unread(List.of(UnreadTexts.of(subject, side, Objects.requireNonNull(problem))))

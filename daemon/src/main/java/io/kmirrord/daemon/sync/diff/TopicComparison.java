@@ -14,14 +14,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares topics: who is there, with which id and how many partitions. How often a topic is replicated is each cluster's own.
- * Immutable; pure.
+ * Compares the existence, ids and partition counts of topics. Each cluster has its own replication factor. Immutable; pure.
  *
- * @param source topics that the mirror means, and those that it has
+ * @param source the topics that the mirror's patterns match, and those that it has
  * @param unavailable why topics of the source cannot be used, by name
- * @param here topics of the same names
+ * @param here the destination's topics of the same names
  * @param desiredStates of the mirror, by topic
- * @param elsewhere why topics are not free, by name: another mirror has them
+ * @param elsewhere why topics are unavailable because another mirror owns them, by name
  */
 public record TopicComparison(
         Map<String, Topic> source,
@@ -40,7 +39,7 @@ public record TopicComparison(
     /**
      * A topic.
      *
-     * @param id that it has, or should have at the destination
+     * @param id that it has, or should have on the destination
      */
     public record Topic(UUID id, int partitions) {
         @Override

@@ -15,7 +15,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** Reports on a side that could not be read. Pure. */
 public final class UnreadTexts {
-    /** Of names in one text. */
+    /** The maximum number of names in one message. */
     private static final int SHOWN = 20;
 
     private UnreadTexts() {}
@@ -75,7 +75,7 @@ public final class UnreadTexts {
         };
     }
 
-    /** For things of a subject that a principal may not read. */
+    /** For the items of a subject that a principal may not read. */
     public static Unread denied(Subject subject, Side side, Collection<String> names, String why) {
         return new Unread(
                 subject,
@@ -84,7 +84,7 @@ public final class UnreadTexts {
                 grant(subject, side));
     }
 
-    /** Returns names in order; beyond some only how many there are. */
+    /** Returns names in order; beyond a limit, only their number. */
     static String shown(Collection<String> names) {
         return NameList.sorted(names, SHOWN).text();
     }
@@ -97,7 +97,7 @@ public final class UnreadTexts {
         };
     }
 
-    /** Right that the request needs, by Kafka's table of operations and resources. */
+    /** The permission that the request needs, according to Kafka's table of operations and resources. */
     private static String grant(Subject subject, Side side) {
         String right = switch (subject) {
             case TOPICS -> "DESCRIBE on the topics";

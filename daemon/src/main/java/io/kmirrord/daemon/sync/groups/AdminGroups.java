@@ -51,7 +51,7 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** Groups by Kafka's Admin client, which asks every coordinator. */
+/** Reads groups through Kafka's Admin client, which queries every coordinator. */
 public final class AdminGroups implements ClusterGroups {
     private static final int RANGES_TIMEOUT_MS = 5_000;
     private static final int DEFAULT_OFFSETS_PARTITIONS = 50;
@@ -63,9 +63,8 @@ public final class AdminGroups implements ClusterGroups {
     private final GroupType type;
     private final Supplier<CompletableFuture<Admin>> admin;
     /**
-     * True if groups are requested together. Brokers before 3.0 answer one at a time, and Kafka's client then asks for
-     * one after the other with a back-off in between, which for many groups never ends in its time. Brokers that report
-     * types are new enough.
+     * True if groups are requested together. Brokers before 3.0 serve one group per request, and Kafka's client then requests them
+     * sequentially with a back-off in between, which always times out for many groups. Brokers that report types are new enough.
      */
     private volatile boolean together = true;
     /** True once a listing has shown that the brokers report types. */
@@ -75,7 +74,7 @@ public final class AdminGroups implements ClusterGroups {
 
     /**
      * @param type of the groups
-     * @param admin made or given with each question; not closed here
+     * @param admin created or supplied for each request; not closed here
      */
     public AdminGroups(GroupType type, Supplier<CompletableFuture<Admin>> admin) {
         this.type = type;
@@ -205,8 +204,8 @@ public final class AdminGroups implements ClusterGroups {
     }
 
     /**
-     * Classifies a listed group for the requested type. Sources before 2.6 report no state and no type: they have
-     * neither other kinds, nor is their state requested. A state that is new to us is one with members.
+     * Classifies a listed group for the requested type. Sources before 2.6 report no state and no type: they have neither other kinds, nor
+     * is their state requested. An unknown state counts as having members.
      */
     static GroupList.Kind kind(GroupType type, GroupListing group) {
         boolean share = group.type()
@@ -272,7 +271,7 @@ public final class AdminGroups implements ClusterGroups {
     private static Map<TopicPartition, CommittedOffset> starts(Map<TopicPartition, SharePartitionOffsetInfo> answer) {
         Map<TopicPartition, CommittedOffset> starts = new HashMap<>();
         answer.forEach((partition, info) -> {
-            // Null, or negative, where the group has not begun to read.
+            // Null or negative if the group has not started to read.
             if (info != null && info.startOffset() >= 0) {
                 starts.put(partition, new CommittedOffset(info.startOffset(), -1, ""));
             }
@@ -296,7 +295,7 @@ public final class AdminGroups implements ClusterGroups {
         final Map<String, String> why = new HashMap<>();
         final Set<String> denied = new HashSet<>();
 
-        /** A group that is gone has committed nothing, which is an answer. */
+        /** A deleted group has no committed offsets, which is a valid result. */
         void add(String group, Throwable problem) {
             String reported = String.valueOf(problem.getMessage());
             if (problem instanceof GroupAuthorizationException) {
@@ -436,7 +435,7 @@ public final class AdminGroups implements ClusterGroups {
                 .thenApply(nothing -> new LogStarts(offsets, failed));
     }
 
-    /** The same of the same cause: a report of it is written when its text changes. */
+    /** Returns the same text for the same cause, because a report is written whenever its text changes. */
     private static String unread(Throwable problem) {
         if (problem instanceof TopicAuthorizationException) {
             return Problems.text(problem) + "; grant Describe on the topic to the principal that reads it";
@@ -447,7 +446,7 @@ public final class AdminGroups implements ClusterGroups {
         return reported + "; check that the partition has a reachable leader";
     }
 
-    /** Completes when every answer is there; the takers are called one at a time. */
+    /** Completes when all responses have arrived; the callbacks are called one at a time. */
     private static <K, T> CompletableFuture<Void> gather(
             Set<K> keys,
             Function<K, CompletableFuture<T>> ask,

@@ -12,7 +12,7 @@ import org.apache.kafka.common.TopicPartition;
 public interface ClusterGroups {
 
     /**
-     * Asks every coordinator for the groups that our principal may describe.
+     * Queries every coordinator for the groups that our principal may describe.
      *
      * @param scope the groups for which the list says whether it is complete; it contains other groups too
      */
@@ -24,31 +24,31 @@ public interface ClusterGroups {
     CompletableFuture<OffsetsLog> offsetsLog();
 
     /**
-     * Asks which partitions the members of consumer groups are assigned. Groups that are not consumer groups, such as those
-     * of Kafka Connect, and groups that our principal may not describe are left out.
+     * Requests the partition assignments of the members of consumer groups. Groups that are not consumer groups, such as those of Kafka
+     * Connect, and groups that our principal may not describe are left out.
      */
     CompletableFuture<Map<String, Set<TopicPartition>>> assignments(Set<String> groups);
 
-    /** Asks for the names of the topics that our principal may describe, as the cluster's own clients see them: no prefix is applied. */
+    /** Requests the names of the topics that our principal may describe, as the cluster's own clients see them: no prefix is applied. */
     CompletableFuture<Set<String>> topics();
 
     /** Returns the configs of groups, by group id. */
     ClusterConfigs configs();
 
-    /** Asks leaders where logs begin; one that does not answer in some seconds failed. */
+    /** Requests log start offsets from the leaders; a leader that does not respond within a few seconds counts as failed. */
     CompletableFuture<LogStarts> logStarts(Set<TopicPartition> partitions);
 
-    /** Asks leaders for the first record that is not older than a time; -1 where there is none. */
+    /** Requests the offset of the first record that is not older than a time; -1 if there is none. */
     CompletableFuture<LogStarts> logStarts(Set<TopicPartition> partitions, long sinceMs);
 
-    /** Asks leaders for their last stable offsets: below them no transaction is open. */
+    /** Requests the leaders' last stable offsets: below them no transaction is open. */
     CompletableFuture<LogStarts> stableEnds(Set<TopicPartition> partitions);
 
-    /** Asks leaders where logs begin and end; one that does not answer in some seconds failed. */
+    /** Requests log start and end offsets from the leaders; a leader that does not respond within a few seconds counts as failed. */
     CompletableFuture<LogRanges> logs(Set<TopicPartition> partitions);
 
     /**
-     * Asks how long offsets of a group without members last after their commit; returns Kafka's default if access is
+     * Requests how long the offsets of a group without members are retained after their commit; returns Kafka's default if access is
      * denied.
      */
     CompletableFuture<Duration> retention();

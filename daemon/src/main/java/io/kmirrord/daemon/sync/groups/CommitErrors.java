@@ -43,12 +43,12 @@ final class CommitErrors {
                 && (error == Errors.CONCURRENT_TRANSACTIONS || error.exception() instanceof RetriableException);
     }
 
-    /** Returns the refusal for an error of a whole group. */
+    /** Returns the rejection for an error of a whole group. */
     static CommitRefusal refusal(Errors error) {
         return CommitRefusal.because(text("its offsets", error));
     }
 
-    /** Returns the refusal for the errors of a group's topics; its offsets in other topics are committed. */
+    /** Returns the rejection for the errors of a group's topics; its offsets in other topics are committed. */
     static CommitRefusal refusal(Map<String, Errors> topics) {
         if (topics.values().stream().anyMatch(MEMBERS::contains)) {
             return CommitRefusal.MEMBERS;

@@ -2,15 +2,15 @@
 package io.kmirrord.daemon.sync.groups;
 
 /**
- * Reasons why a group's commit was refused.
+ * The reason why a group's commit was rejected.
  *
- * @param hasMembers it has members by now, who commit their own offsets
- * @param text for operators: what is wrong, what to do
+ * @param hasMembers the group now has members, which commit their own offsets
+ * @param text the problem and the remedy, for operators
  */
 public record CommitRefusal(boolean hasMembers, String text) {
     public static final CommitRefusal MEMBERS = new CommitRefusal(true, "it now has active members on the destination");
 
-    /** The commit was refused for another reason than active members. */
+    /** The commit was rejected for a reason other than active members. */
     public static CommitRefusal because(String text) {
         return new CommitRefusal(false, text);
     }

@@ -37,7 +37,7 @@ record DeletedOffsets(GroupType type, ClusterGroups source, ClusterGroups destin
         return missing;
     }
 
-    /** Plans the removal of what only the sync wrote, and reports the rest. Sends no request if nothing is missing. */
+    /** Plans the removal of the offsets that only the sync wrote, and reports the rest. Sends no request if nothing is missing. */
     void plan(GroupPlanner planner, GroupRound round, List<Orphans> found, VanishedOffsets vanished) {
         List<Orphans> open = found.stream()
                 .filter(one ->

@@ -30,8 +30,8 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * Saves the groups' offsets before partitions open for a drill, and restores them at its end, which may have no source to sync from. Pure.
  *
- * @param opening what is saved so far of the partitions that open for a drill
- * @param ending what is to be restored
+ * @param opening the offsets saved so far for the partitions that open for a drill
+ * @param ending the offsets to restore
  * @param starting the partitions that are not stopping
  */
 record DrillRound(
@@ -130,8 +130,8 @@ record DrillRound(
     }
 
     /**
-     * Adds the consumer groups whose first commit to a topic was made during the drill. They had no offset, and would
-     * otherwise skip what the test has read.
+     * Adds the consumer groups whose first commit to a topic was made during the drill. They had no offset, and would otherwise skip the
+     * records that the test has read.
      */
     DrillRound withLaterGroups(GroupOffsets present) {
         if (type != GroupType.CONSUMER) {

@@ -9,23 +9,22 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Commits group offsets under the transactional id of a mirror, which has one holder at a time: who begins fences
- * whoever began before, and a commit of that one that is still under way is refused (hazards.md#stale-group-offsets).
- * Thread-safe; does not block.
+ * Commits group offsets under the transactional id of a mirror, which has one holder at a time: a new holder fences the previous one, whose
+ * in-flight commit is rejected (hazards.md#stale-group-offsets). Thread-safe; does not block.
  */
 public interface GroupCommits extends AutoCloseable {
 
-    /** Takes the id over. Whatever is decided from now on must be of what is read from now on. */
+    /** Takes over the transactional id. Later decisions must be based only on data read after this call. */
     CompletableFuture<Void> begin();
 
-    /** Returns whether this one began, and was not found to be fenced since. */
+    /** Returns whether this instance has taken the id, and has not been found to be fenced since. */
     boolean holds();
 
     /**
-     * Commits. Offsets that the destination rejects do not affect other groups, or the group's other topics.
+     * Commits offsets. Offsets that the destination rejects do not affect other groups, or the group's other topics.
      *
-     * @return the groups that were refused: one that has members by now, one that our principal may not write; fails when
-     *     nothing more is to be committed under this hold: fenced, or not known
+     * @return the rejected groups, such as one that now has members, or one that our principal may not write; fails if this holder must
+     *     commit nothing more, because it is fenced or its state is unknown
      */
     CompletableFuture<Map<String, CommitRefusal>> commit(Map<String, Map<TopicPartition, OffsetAndMetadata>> commits);
 
@@ -46,7 +45,7 @@ public interface GroupCommits extends AutoCloseable {
     /** Removes offsets, under the same conditions and with the same result as {@link #commit}. */
     CompletableFuture<Map<String, CommitRefusal>> remove(Map<String, Set<TopicPartition>> removals);
 
-    /** Gives the id up; does not block. */
+    /** Releases the transactional id; does not block. */
     @Override
     void close();
 }

@@ -31,13 +31,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param settings of groups, null if the mirror's settings cannot be used
  * @param generations of the mirror's topics
- * @param states of its partitions in the topic's present generation
- * @param chosenStarts where operators let partitions begin that are not copied whole
- * @param cuts of the present generation that no round has followed; groups that one could not clamp are with {@code owed}
- * @param owed where cuts are not followed yet by a group in a partition, the lowest end that they left to the log
- * @param synced what was recorded of topics in their present generation
- * @param outdated keys of earlier generations, which nobody needs
- * @param reports about groups that are not synced, one of each daemon that ever coordinated the mirror
+ * @param states of its partitions in the topic's current generation
+ * @param chosenStarts the start offsets that operators chose for partitions that are not replicated in full
+ * @param cuts the current generation's truncations that no round has followed; groups that a round could not clamp are in {@code owed}
+ * @param owed for a group that has not yet followed the truncations of a partition, the lowest truncation offset
+ * @param synced the records of topics in their current generation
+ * @param outdated keys of earlier generations, which are no longer needed
+ * @param reports about groups that are not synced, one from each daemon that ever coordinated the mirror
  */
 record GroupFacts(
         @Nullable GroupSettings settings,
@@ -65,12 +65,12 @@ record GroupFacts(
         reports = Map.copyOf(reports);
     }
 
-    /** Returns whether any of its groups is to be followed. */
+    /** Returns whether any of its groups is to be synced. */
     boolean mirrors() {
         return settings != null && states.containsValue(StateName.MIRRORING);
     }
 
-    /** Returns the same without the states of topics: their names are those of others by now. */
+    /** Returns these facts without the states of some topics, whose names now belong to other topics. */
     GroupFacts without(Set<String> topics) {
         if (topics.isEmpty()) {
             return this;
@@ -80,10 +80,10 @@ record GroupFacts(
         return new GroupFacts(settings, generations, left, chosenStarts, cuts, owed, synced, outdated, reports, delay);
     }
 
-    /** A cut that left the log's end at {@code to}; it was at {@code end} before. A {@link DiscardedStop} has no salvage id. */
+    /** A truncation that moved the log end offset from {@code end} to {@code to}. A {@link DiscardedStop} has no salvage id. */
     record Cut(@Nullable String salvageId, long to, long end) {}
 
-    /** The lowest of those that a group has not followed in a partition, -1 if there is none. */
+    /** Returns the lowest offset of the truncations that a group has not followed in a partition; -1 if there is none. */
     long cutTo(Pair pair) {
         long open = cuts.getOrDefault(pair.partition(), List.of()).stream()
                 .mapToLong(Cut::to)
@@ -95,9 +95,9 @@ record GroupFacts(
     }
 
     /**
-     * Returns whether a group has unfollowed cuts but committed its offset after all of them, so that it is the group's
-     * progress in the present log: the log had never reached the offset before, or the offset has changed since a round
-     * read it. An offset above the high watermark is a position in the records that were cut.
+     * Returns whether a group has unfollowed truncations but committed its offset after all of them, so that it is the group's progress in
+     * the current log: the log had never reached the offset before, or the offset has changed since a round read it. An offset above the
+     * high watermark is a position in the truncated records.
      */
     boolean progressed(Pair pair, long offset, long highWatermark) {
         CutOwed owes = owed.get(pair);
@@ -112,18 +112,18 @@ record GroupFacts(
         return synced.getOrDefault(topic, RecordValue.GroupSync.NONE);
     }
 
-    /** Returns whether a partition had its first round, after which its groups go back only where the source's do. */
+    /** Returns whether a partition had its first round, after which its groups are rewound only if they were rewound on the source. */
     boolean begun(TopicPartition partition) {
         return recorded(partition.topic()).partitions().contains(partition.partition());
     }
 
-    /** Returns whether a group is recorded to have offsets of its own in a topic here. */
+    /** Returns whether a group is recorded to have offsets of its own in a topic on the destination. */
     boolean ownPlace(String group, String topic) {
         List<String> own = recorded(topic).ownPlaces();
         return own.size() >= RecordValue.GroupSync.MOST_OWN_PLACES || own.contains(group);
     }
 
-    /** Groups that a record names: only what they have here shows whether they are to stay in it. */
+    /** The groups that a record names. Only their offsets on the destination show whether they must stay in it. */
     Set<String> named() {
         Set<String> named = new HashSet<>();
         owed.keySet().forEach(pair -> named.add(pair.group()));

@@ -9,9 +9,9 @@ import java.util.Set;
  * The groups of a cluster. Immutable.
  *
  * @param groups by id
- * @param problems why some coordinators did not list theirs for the time being
- * @param hidden entries of {@code groups.include} whose groups the cluster may omit because our principal lacks a
- *     permission; if there are neither problems nor such entries, the list is complete
+ * @param problems why some coordinators temporarily failed to list their groups
+ * @param hidden entries of {@code groups.include} whose groups the cluster may omit because our principal lacks a permission; if there are
+ *     neither problems nor such entries, the list is complete
  * @param configurable groups of the protocols that group configs apply to: share, consumer and streams
  * @param joined consumer groups that have or had members; the others only store offsets
  */
@@ -51,7 +51,7 @@ public record GroupList(
     }
 
     public enum Kind {
-        /** Nobody is a member of it. */
+        /** The group has no members. */
         EMPTY,
         /** It has members, who commit their own offsets. */
         ACTIVE,

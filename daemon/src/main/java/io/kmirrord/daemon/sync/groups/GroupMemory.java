@@ -12,15 +12,15 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observations of a coordinator since it began, of the present generation of each topic. By it an offset that went
- * back at the source is distinguished from one that is ahead here. Thread-safe; rounds use it one after the other.
+ * A coordinator's observations of each topic's current generation since the coordinator started. They distinguish an offset that was
+ * rewound on the source from one that is ahead on the destination. Thread-safe; rounds use it sequentially.
  */
 final class GroupMemory {
     private final Map<String, Long> generations = new ConcurrentHashMap<>();
     private final Map<Pair, Long> taken = new ConcurrentHashMap<>();
-    /** Partitions of which all that the source has was seen, but for {@link #open}. */
+    /** Partitions for which all of the source's offsets were seen, except those of {@link #open}. */
     private final Set<TopicPartition> seen = ConcurrentHashMap.newKeySet();
-    /** Groups of which something could not be read or committed. */
+    /** Groups with an offset that could not be read or committed. */
     private final Set<String> open = ConcurrentHashMap.newKeySet();
 
     /** Groups that were synced. */
@@ -28,7 +28,7 @@ final class GroupMemory {
         return taken.keySet().stream().map(Pair::group).collect(Collectors.toSet());
     }
 
-    /** Forgets topics that are gone or in another generation by now. To be called before {@link #last}. */
+    /** Forgets topics that were deleted or are now in another generation. To be called before {@link #last}. */
     void enter(GroupFacts facts) {
         if (generations.keySet().retainAll(facts.generations().keySet())) {
             taken.keySet()
@@ -45,12 +45,12 @@ final class GroupMemory {
     }
 
     /**
-     * Returns the source's offset that a group's is measured by: it may go back where the source's is below that, and always
-     * where it is -1.
+     * Returns the previous source offset of a group. The group may be rewound if the source's offset is now below it, and always if it is
+     * -1.
      *
-     * <p>-1 at first sight in a life of the log; and later where this holder cannot tell whether the source went back
-     * before its time, unless the group is recorded to have offsets of its own here: records that are read again are
-     * the lesser evil, but not for a group that is used here.
+     * <p>It is -1 when the group is first seen in a life of the log. Later it is -1 if this holder cannot determine whether the source was
+     * rewound before it took over, unless the group is recorded to have its own offsets on the destination: reading records again is the
+     * lesser evil, but not for a group that is in use on the destination.
      */
     long last(GroupFacts facts, Pair pair, CommittedOffset theirs, @Nullable CommittedOffset ours) {
         if (!facts.begun(pair.partition())) {
@@ -66,8 +66,8 @@ final class GroupMemory {
         if (open.contains(pair.group())) {
             return -1;
         }
-        // Where the source's is not behind it did not go back, and what it has now for the first time is no going back
-        // either.
+        // A source offset that is not behind was not rewound, and neither was one that the source now has for the first
+        // time.
         boolean known = ours == null || theirs.offset() >= ours.offset() || seen.contains(pair.partition());
         return known ? theirs.offset() : -1;
     }

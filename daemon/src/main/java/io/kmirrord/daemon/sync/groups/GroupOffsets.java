@@ -11,9 +11,9 @@ import org.apache.kafka.common.TopicPartition;
  * Committed offsets of groups. Immutable.
  *
  * @param offsets by group
- * @param failed why a group's could not be read, by group
- * @param denied those that failed because our principal may not read them, as long as nobody grants it; the others failed for
- *     the time being
+ * @param failed why a group's offsets could not be read, by group
+ * @param denied those that failed because our principal may not read them, until the permission is granted; the other failures are
+ *     temporary
  */
 public record GroupOffsets(
         Map<String, Map<TopicPartition, CommittedOffset>> offsets, Map<String, String> failed, Set<String> denied) {
@@ -23,12 +23,12 @@ public record GroupOffsets(
         denied = Set.copyOf(denied);
     }
 
-    /** All that failed did so for the time being. */
+    /** Creates a result in which all failures are temporary. */
     public GroupOffsets(Map<String, Map<TopicPartition, CommittedOffset>> offsets, Map<String, String> failed) {
         this(offsets, failed, Set.of());
     }
 
-    /** Groups whose offsets will be readable again without anybody granting anything. */
+    /** Groups whose offsets will become readable again without a new permission. */
     public Set<String> unreadNow() {
         Set<String> unread = new HashSet<>(failed.keySet());
         unread.removeAll(denied);

@@ -15,7 +15,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param removals by group, the partitions whose offsets the source has deleted
  * @param outcomes of each pair that is decided
  * @param skipped groups that are skipped, and why
- * @param undecided partitions whose log could not be seen, so that the round does not count for them
+ * @param undecided partitions whose log could not be read, so that the round does not count for them
  */
 record GroupPlan(
         Map<String, Map<TopicPartition, OffsetAndMetadata>> commits,
@@ -38,15 +38,15 @@ record GroupPlan(
 
     /** Position of a group in a partition after a round. */
     enum OffsetStatus {
-        /** As at the source, as far as the copy has it. */
+        /** The offset matches the source's, as far as the mirror partition has been replicated. */
         SOURCE,
-        /** As {@link #SOURCE}, or at a cut, once the commit is done. */
+        /** As {@link #SOURCE}, or at a truncation offset, once the commit is done. */
         COMMITTED,
-        /** It has members here. */
+        /** The group has members on the destination. */
         MEMBERS,
-        /** It is further here than at the source. */
+        /** The group is further ahead on the destination than on the source. */
         AHEAD,
-        /** Unknown so far: nothing is at the source, or the copy is behind. */
+        /** Unknown so far: the source has no offset, or the mirror partition lags. */
         UNKNOWN
     }
 
@@ -54,7 +54,7 @@ record GroupPlan(
      * Decision for a pair.
      *
      * @param theirs the source's offset, -1 if there is none
-     * @param cutTo what the group was at beyond, of cuts that it has not followed; -1: it was not, or there was none
+     * @param cutTo the offset of an unfollowed truncation that the group was beyond; -1 if it was not beyond one, or there was none
      */
     record Outcome(OffsetStatus status, long theirs, long cutTo) {
         /** Returns whether the source's offset was synced or deliberately skipped. */

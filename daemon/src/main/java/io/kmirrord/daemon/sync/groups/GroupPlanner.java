@@ -18,7 +18,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers what a round decides. Confined to one thread. */
+/** Collects the decisions of a round. Confined to one thread. */
 final class GroupPlanner {
     private final Map<String, Map<TopicPartition, OffsetAndMetadata>> commits = new HashMap<>();
     private final Map<String, Set<TopicPartition>> removals = new HashMap<>();
@@ -27,7 +27,7 @@ final class GroupPlanner {
     private final Map<String, Skipped> skipped = new TreeMap<>();
     private final Map<String, Set<String>> notMirroring = new TreeMap<>();
 
-    /** Returns a group's id as operators see it: an empty one, too. */
+    /** Returns a group id as it is shown to operators, even if it is empty. */
     static String shown(String group) {
         return group.isEmpty() ? "''" : group;
     }

@@ -24,18 +24,18 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Builds the records of a round. Nothing in the steady state. Pure.
+ * Builds the records of a round; there are none in the steady state. Pure.
  *
- * <p>A partition had its first round once its log was seen: a group that could not be read then is remembered by the holder
- * as one that may still go back ({@link GroupMemory}), and to the next holder it is a group like any other.
+ * <p>A partition has had its first round once its log was read. If a group could not be read then, the holder remembers that it may still
+ * be rewound ({@link GroupMemory}); the next holder treats it like any other group.
  *
- * <p>A cut is followed once all group coordinators have listed their groups and the log was seen. Groups above it that have members, or
- * were refused, or could not be read for the time being, are named in the record, and the cut stays open for them alone until
- * one is seen clamped, below it, as at the source, with a later commit, or gone. A group that our principal may not read here cannot be committed
- * either, and does not count.
+ * <p>A truncation is followed once all group coordinators have listed their groups and the log was read. Groups above it that have members,
+ * were rejected, or were temporarily unreadable are named in the record. The truncation stays open for each of them until it is seen
+ * clamped, below the truncation, equal to the source, with a later commit, or deleted. A group that our principal may not read on the
+ * destination cannot be committed either, and does not count.
  */
 final class GroupRecords {
-    /** If more groups of a topic owed cuts, the newest stay open for all, so that the record stays small. */
+    /** If more groups of a topic owe truncations, the newest truncations stay open for all groups, so that the record stays small. */
     private static final int MOST_OWED = 1_000;
 
     private static final Comparator<CutOwed> IN_ORDER =
@@ -48,7 +48,7 @@ final class GroupRecords {
     private final Map<TopicPartition, List<CutOwed>> owing = new HashMap<>();
     private final Map<String, Set<String>> own = new HashMap<>();
 
-    /** @param refused groups whose commits were */
+    /** @param refused the groups whose commits were rejected */
     GroupRecords(GroupRound round, GroupPlan plan, Map<String, CommitRefusal> refused) {
         this.round = round;
         this.facts = round.facts();
@@ -81,7 +81,7 @@ final class GroupRecords {
                 || (outcome.status() == OffsetStatus.COMMITTED && refusal != null && refusal.hasMembers());
     }
 
-    /** Returns what the round has seen to. */
+    /** Returns the records of the round's progress. */
     List<StateRecord> records(String mirror, GroupType type, OffsetOrigins origins, long nowMs) {
         Map<String, TreeSet<Integer>> mirroring = new TreeMap<>();
         facts.states().forEach((partition, state) -> {
@@ -124,7 +124,7 @@ final class GroupRecords {
                         nowMs));
     }
 
-    /** With revision, origins and time of what was before. */
+    /** Returns the new record, with the revision, origins and time of the previous one. */
     private RecordValue.GroupSync after(String topic, Set<Integer> mirroring, RecordValue.GroupSync before) {
         TreeSet<Integer> begun = new TreeSet<>(before.partitions());
         List<String> followed = new ArrayList<>(before.cutsFollowed());
@@ -135,8 +135,8 @@ final class GroupRecords {
                 .forEach(owed::add);
         for (int number : mirroring) {
             TopicPartition partition = new TopicPartition(topic, number);
-            // A cut without a salvage ends with the first round, so that round counts only once it has followed the
-            // cut.
+            // A truncation without a salvage ends with the first round, so that round counts only once it has followed
+            // the truncation.
             if (!plan.undecided().contains(partition)
                     && (follow(partition, followed, owed)
                             || facts.cuts().getOrDefault(partition, List.of()).stream()
@@ -154,7 +154,7 @@ final class GroupRecords {
                 before.atMs());
     }
 
-    /** Returns whether a cut is still owed. It stays owed if this round did not see the group. */
+    /** Returns whether a truncation is still owed. It stays owed if this round did not see the group. */
     private boolean isStillOwed(String topic, CutOwed one) {
         Pair pair = new Pair(one.group(), new TopicPartition(topic, one.partition()));
         Outcome outcome = plan.outcomes().get(pair);
@@ -177,7 +177,7 @@ final class GroupRecords {
         return ours == null ? -1 : ours.offset();
     }
 
-    /** Returns whether none of the partition's cuts stays open for all groups. */
+    /** Returns whether none of the partition's truncations stays open for all groups. */
     private boolean follow(TopicPartition partition, List<String> followed, Set<CutOwed> owed) {
         List<GroupFacts.Cut> cuts = facts.cuts().getOrDefault(partition, List.of());
         if (cuts.isEmpty() || !round.local().problems().isEmpty()) {
@@ -212,7 +212,7 @@ final class GroupRecords {
         return List.copyOf(places);
     }
 
-    /** Until all of it is seen as at the source again, or gone. */
+    /** A group keeps its own offsets until all of them match the source's again, or are deleted. */
     private boolean staysOwn(String topic, String group) {
         if (round.isUnread(group)) {
             return true;

@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Offsets and groups of both sides in a round. Immutable; all of it is pure.
  *
- * @param source groups there
+ * @param source groups on the source
  * @param log of the source, read before its offsets
- * @param committed at the source, of {@link #atSource}
- * @param local groups at the destination
- * @param present at the destination, of {@link #wanted}
+ * @param committed on the source, of {@link #atSource}
+ * @param local groups on the destination
+ * @param present on the destination, of {@link #wanted}
  */
 record GroupRound(
         GroupFacts facts,
@@ -52,8 +52,8 @@ record GroupRound(
     }
 
     /**
-     * Groups whose offsets at the destination are needed: after a cut also of those that the source does not have, and always
-     * of those that a record names or whose origins are tracked.
+     * Groups whose offsets on the destination are needed. After a truncation this includes groups that the source lacks. It always includes
+     * those that a record names or whose origins are tracked.
      */
     static Set<String> wanted(
             GroupFacts facts, GroupScope scope, GroupOffsets committed, GroupList local, Set<String> tracked) {
@@ -79,15 +79,15 @@ record GroupRound(
         return groups;
     }
 
-    /** Partitions in which a group is as at the source, of which only the start of the log can ask for more. */
+    /** Partitions in which a group matches the source, so that only the log start offset can require a commit. */
     Set<TopicPartition> settled() {
         return mirroring(this::settled);
     }
 
     /**
-     * Partitions about which something may have to be committed.
+     * Partitions that may need a commit.
      *
-     * @param starts of {@link #settled()}; one that failed is not asked again
+     * @param starts of {@link #settled()}; a failed one is not requested again
      */
     Set<TopicPartition> needed(LogStarts starts) {
         Set<TopicPartition> needed = mirroring(pair -> !isLeft(pair, starts));
@@ -95,7 +95,7 @@ record GroupRound(
         return needed;
     }
 
-    /** Partitions that begin above the source's offset of a group: the source may still have what lies between. */
+    /** Partitions that start above a group's source offset. The source may still have the records in between. */
     Set<TopicPartition> passed(LogRanges logs) {
         return mirroring(pair -> {
             CommittedOffset theirs = committed(pair.group(), pair.partition());
@@ -121,7 +121,7 @@ record GroupRound(
         return theirs != null && theirs.equals(present(pair.group(), pair.partition())) && facts.cutTo(pair) < 0;
     }
 
-    /** Settled, and retention here did not pass it. */
+    /** Returns whether the offset is settled, and retention on the destination has not passed it. */
     private boolean isLeft(Pair pair, LogStarts starts) {
         CommittedOffset theirs = committed(pair.group(), pair.partition());
         return theirs != null && settled(pair) && starts.starts().getOrDefault(pair.partition(), 0L) <= theirs.offset();
@@ -130,8 +130,8 @@ record GroupRound(
     /**
      * @param starts of {@link #settled()}
      * @param logs of the destination, of {@link #needed}
-     * @param kept from which record on retention here keeps what the source has, of {@link #passed}
-     * @param memory of what was taken over before
+     * @param kept the first source offsets that the destination's retention would keep, of {@link #passed}
+     * @param memory of the offsets synced before
      */
     void plan(GroupPlanner planner, LogStarts starts, LogRanges logs, LogStarts kept, GroupMemory memory) {
         failures(planner);
@@ -157,8 +157,8 @@ record GroupRound(
     }
 
     /**
-     * Returns the valid range for groups, including what a copy lost of its beginning. It may be copied anew, and a group that was moved
-     * forward over the hole would skip it for good. A stop moves groups into the log.
+     * Returns the valid range for groups, including any records that a mirror partition lost at its start. They may be replicated again,
+     * and a group that was moved forward past them would skip them permanently. A stop moves groups into the log.
      */
     private LogRange reached(TopicPartition partition, LogRange range, LogStarts kept) {
         long first = Math.max(
@@ -238,7 +238,7 @@ record GroupRound(
                 ours != null && cut >= 0 && cut < ours.offset() ? cut : -1);
     }
 
-    /** Returns whether the source has an offset of a group in a partition, or did not answer for it. */
+    /** Returns whether the source has an offset of a group in a partition, or did not respond for it. */
     boolean mayBeAtSource(Pair pair) {
         return committed.failed().containsKey(pair.group())
                 || !source.isComplete()
@@ -250,7 +250,7 @@ record GroupRound(
         return settled(pair) && !facts.ownPlace(pair.group(), pair.partition().topic());
     }
 
-    /** Returns whether a group's offset here is unknown: the group is no longer synced, or could not be read. */
+    /** Returns whether a group's offset on the destination is unknown: the group is no longer synced, or could not be read. */
     boolean isUnread(String group) {
         return !scope.means(group) || present.failed().containsKey(group);
     }
@@ -272,7 +272,7 @@ record GroupRound(
         local.problems().forEach(why -> planner.unlisted("the destination", why));
     }
 
-    /** Without epoch and metadata where the source's would not be true of the offset. */
+    /** Omits the epoch and metadata if the source's do not apply to the offset. */
     private static OffsetAndMetadata commit(GroupOffset.Commit commit, @Nullable CommittedOffset theirs) {
         if (!commit.asAtSource() || theirs == null) {
             return new OffsetAndMetadata(commit.offset());
@@ -292,7 +292,7 @@ record GroupRound(
         return groups;
     }
 
-    /** Those of the mirror; and of what the source does not have only where there was a cut. */
+    /** Returns the group's partitions in the mirror. Those without a source offset are included only after a truncation. */
     private Set<TopicPartition> partitions(String group) {
         Set<TopicPartition> partitions =
                 new HashSet<>(committed.offsets().getOrDefault(group, Map.of()).keySet());

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The groups that a mirror syncs: by the same rule as topics; excludes are stronger. Immutable. */
+/** The groups that a mirror syncs, selected by the same rule as topics; excludes take precedence. Immutable. */
 public final class GroupScope {
     /** Every group. */
     public static final GroupScope ALL = new GroupScope(new GroupSettings(List.of(".*"), List.of(), 0, false));
@@ -18,7 +18,7 @@ public final class GroupScope {
     private final TopicPatterns includes;
     private final TopicPatterns excludes;
 
-    /** @throws IllegalArgumentException naming a pattern that is wrong */
+    /** @throws IllegalArgumentException naming an invalid pattern */
     public GroupScope(GroupSettings settings) {
         includes = TopicPatterns.parse(settings.includes());
         excludes = TopicPatterns.parse(settings.excludes());
@@ -28,7 +28,7 @@ public final class GroupScope {
         return includes.matches(group) && !excludes.matches(group);
     }
 
-    /** Returns the groups of a list that are meant and of the type that was requested. */
+    /** Returns the groups of a list that are in scope and of the type that was requested. */
     public Set<String> of(GroupList list) {
         return list.groups().entrySet().stream()
                 .filter(group -> group.getValue() != GroupList.Kind.OTHER && means(group.getKey()))

@@ -34,10 +34,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the offsets of one type of groups of one mirror's source, in rounds, for as long as this daemon coordinates the mirror. One round
- * at a time: read the state topic to its end, read both sides, decide, commit, record. What changes anything is done while
- * the mirror's transactional id is held, and decided of what was read since then; while nothing changes, nothing is written
- * and the id is not taken. Confined to its rounds, one at a time, but for {@link #status} and {@link #close}; blocks.
+ * Syncs the offsets of one type of groups of one mirror's source, in rounds, for as long as this daemon coordinates the mirror. One round
+ * at a time: read the state topic to its end, read both sides, decide, commit, record. Changes are made only while the mirror's
+ * transactional id is held, and are based on data read since it was taken. While nothing changes, nothing is written and the id is not
+ * taken. Confined to its rounds, one at a time, except for {@link #status} and {@link #close}; blocks.
  */
 public final class GroupSync implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupSync.class);
@@ -51,7 +51,7 @@ public final class GroupSync implements AutoCloseable {
     private final ConnectSinks sinks = new ConnectSinks();
     private final Rounds rounds;
     private final ReportWriter reports;
-    /** Topics of this round that were deleted here, and made anew by somebody else. */
+    /** Topics of this round that were deleted on the destination and recreated externally. */
     private Set<String> replaced = Set.of();
 
     private volatile Status status = new Status(0, -1);
@@ -59,8 +59,8 @@ public final class GroupSync implements AutoCloseable {
     /**
      * Collaborators.
      *
-     * @param source the mirror's, as it is at the time of asking; may block
-     * @param topicIds asks the destination for the ids of topics; one that does not exist is not in the answer
+     * @param source supplies the mirror's current source; may block
+     * @param topicIds requests topic ids from the destination; nonexistent topics are omitted
      * @param configs of the destination's topics
      * @param commits closed when this ends
      */
@@ -83,19 +83,19 @@ public final class GroupSync implements AutoCloseable {
      * Progress so far. Immutable.
      *
      * @param committed offsets
-     * @param lastMs when the last round ended that could be done, wall clock; -1: none
+     * @param lastMs when the last successful round ended, wall clock; -1 if there was none
      */
     public record Status(long committed, long lastMs) {
-        /** Both together: of rounds that of which the last is longer ago. */
+        /** Combines two statuses, keeping the older time of the last round. */
         public Status and(Status other) {
             return new Status(committed + other.committed, Math.min(lastMs, other.lastMs));
         }
     }
 
     /**
-     * Of a round that ended.
+     * The result of a round.
      *
-     * @param round null if there was nothing to follow
+     * @param round null if there was nothing to sync
      */
     private record Ended(
             GroupFacts facts, @Nullable GroupRound round, GroupPlan plan, Map<String, CommitRefusal> refused) {}
@@ -118,13 +118,13 @@ public final class GroupSync implements AutoCloseable {
         return rounds;
     }
 
-    /** Gives up the transactional id. Thread-safe; does not block. */
+    /** Releases the transactional id. Thread-safe; does not block. */
     @Override
     public void close() {
         parts.commits().close();
     }
 
-    /** Returns what was done last. Thread-safe. */
+    /** Returns the latest status. Thread-safe. */
     public Status status() {
         return status;
     }
@@ -185,7 +185,7 @@ public final class GroupSync implements AutoCloseable {
         return skipped;
     }
 
-    /** Syncs and checks what else the groups of a round depend on. */
+    /** Syncs and checks the other things that the groups of a round depend on. */
     private List<Skipped> beyondOffsets(GroupRound round, GroupSettings settings) {
         List<Skipped> skipped = new ArrayList<>(streams.run(round));
         skipped.addAll(sinks.run(round, parts.state().nowMs()));
@@ -218,24 +218,26 @@ public final class GroupSync implements AutoCloseable {
                 && progress(round, plan, Map.of()).isEmpty()) {
             return new Ended(facts, round, plan, Map.of());
         }
-        // A hold is proved by a commit; without one it is taken anew. A removal always gets this second reading.
+        // Only a commit proves that the id is held; without one, it is taken again. A removal always gets this second
+        // reading.
         if (mayBegin && (!held || plan.commits().isEmpty() || !plan.removals().isEmpty())) {
             return begin();
         }
         Map<String, CommitRefusal> refused = carryOut(round, plan);
         List<StateRecord> progress = progress(round, plan, refused);
-        // Where nothing was committed, nothing has proved the hold.
+        // If nothing was committed, nothing has proved that the id is held.
         if (!progress.isEmpty()
                 && mayBegin
                 && refused.keySet().containsAll(plan.commits().keySet())) {
             return begin();
         }
-        // Recorded after the commit, under the same hold: a commit decided before the cut cannot come any more.
+        // Recorded after the commit, under the same holder: a commit decided before the truncation can no longer
+        // arrive.
         parts.state().write(progress);
         return new Ended(facts, round, plan, refused);
     }
 
-    /** Returns the groups that were refused. */
+    /** Returns the groups that were rejected. */
     private Map<String, CommitRefusal> carryOut(GroupRound round, GroupPlan plan) {
         origins.sending(round, plan);
         Map<String, CommitRefusal> refused =
@@ -256,7 +258,7 @@ public final class GroupSync implements AutoCloseable {
         return refused;
     }
 
-    /** Returns whether a plan would move groups in topics that are not those that are mirrored; they are noted. */
+    /** Returns whether a plan would move groups in topics that have replaced the mirror topics, and records those topics. */
     private boolean findsReplaced(GroupPlan plan) {
         Set<String> topics = new HashSet<>();
         plan.commits().values().forEach(offsets -> offsets.keySet().forEach(one -> topics.add(one.topic())));

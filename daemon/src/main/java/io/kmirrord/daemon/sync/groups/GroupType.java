@@ -7,7 +7,7 @@ import io.kmirrord.statemachine.view.StateView;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Types of groups that are synced: each is listed, read and written by requests of its own, and remembered for itself. */
+/** The types of groups that are synced. Each is listed, read and written with its own requests, and recorded separately. */
 public enum GroupType {
     /** Groups that commit an offset per partition: classic, of the consumer protocol, of Streams. */
     CONSUMER("groups"),
@@ -20,7 +20,7 @@ public enum GroupType {
         this.subject = subject;
     }
 
-    /** Of reports. */
+    /** The subject of reports. */
     public String subject() {
         return subject;
     }
@@ -39,7 +39,7 @@ public enum GroupType {
     /** A key of a record of a sync, whatever its type. */
     record Synced(RecordKey key, String topic, long generation) {}
 
-    /** Returns what is recorded, of all generations. */
+    /** Returns the records of all generations. */
     Map<Synced, RecordValue.GroupSync> recorded(StateView view, String mirror) {
         Map<Synced, RecordValue.GroupSync> recorded = new HashMap<>();
         if (this == CONSUMER) {

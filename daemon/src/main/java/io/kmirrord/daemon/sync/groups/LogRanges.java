@@ -9,7 +9,7 @@ import org.apache.kafka.common.TopicPartition;
  * First and last offsets of logs. Immutable.
  *
  * @param ranges by partition
- * @param failed why one could not be read, and what to do about it, by partition
+ * @param failed why one could not be read, and the remedy, by partition
  */
 public record LogRanges(Map<TopicPartition, LogRange> ranges, Map<TopicPartition, String> failed) {
     public LogRanges {

@@ -9,7 +9,7 @@ import org.apache.kafka.common.TopicPartition;
  * First offsets of logs. Immutable.
  *
  * @param starts first offsets, by partition
- * @param failed why one could not be read, and what to do about it, by partition
+ * @param failed why one could not be read, and the remedy, by partition
  */
 public record LogStarts(Map<TopicPartition, Long> starts, Map<TopicPartition, String> failed) {
     static final LogStarts NONE = new LogStarts(Map.of(), Map.of());

@@ -21,11 +21,11 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Tracks which offsets on the destination only the sync wrote, for every group that had an offset on the source in a topic's
- * present generation. The next coordinator continues from {@link #entries}. Confined to one thread at a time.
+ * Tracks which offsets on the destination only the sync wrote, for every group that had an offset on the source in a topic's current
+ * generation. The next coordinator continues from {@link #entries}. Confined to one thread at a time.
  */
 final class OffsetOrigins {
-    /** Of a topic's entries in the state topic. Further groups are tracked only until the coordinator changes. */
+    /** The size limit of a topic's entries in the state topic. Further groups are tracked only until the coordinator changes. */
     private static final int MOST_BYTES = 200_000;
 
     private static final int ENTRY_BYTES = 108;
@@ -35,7 +35,7 @@ final class OffsetOrigins {
     private static final int RENEWALS_IN_A_BURST = 10;
 
     private final Map<String, Topic> topics = new TreeMap<>();
-    /** The topics that rounds observe. The others keep what is known of them, such as through a pause. */
+    /** The topics that rounds observe. The others keep their known origins, such as through a pause. */
     private final Set<String> mirroring = new HashSet<>();
 
     private static final class Topic {
@@ -209,7 +209,7 @@ final class OffsetOrigins {
         }
     }
 
-    /** Returns what a topic's record should say now, in the order of group ids. */
+    /** Returns the current entries for a topic's record, in the order of group ids. */
     List<SyncedGroup> entries(String name) {
         List<SyncedGroup> entries = new ArrayList<>();
         Topic topic = topics.get(name);

@@ -23,23 +23,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Commits offsets of groups at the destination again, unchanged, long before the brokers forget them. These count from the last
- * commit: where a topic is idle, or the source has been silent for days, a failover would leave groups with offsets that are
- * about to expire. It is not left to the stops, as several daemons stop partitions at the same time and would fence each other.
+ * Recommits unchanged group offsets on the destination, long before the brokers expire them. Expiry counts from the last commit: if a topic
+ * is idle, or the source has been unreachable for days, a failover would leave groups with offsets that are about to expire. Stops do not
+ * do this, because several daemons stop partitions at the same time and would fence each other.
  *
- * <p>Groups that the source has deleted are not refreshed, so that they expire here too. Confined to one thread; blocks.
+ * <p>Groups that the source has deleted are not refreshed, so that they expire on the destination too. Confined to one thread; blocks.
  */
 final class OffsetRefresh {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetRefresh.class);
-    /** Of the time for which offsets are kept. */
+    /** The divisor of the offset retention time that gives the refresh interval. */
     private static final int PART = 20;
     /** Soon after a change of the mirror's coordinator, which does not know when the last refresh was; not while brokers roll. */
     private static final Duration FIRST = LongTimers.of(Duration.ofMinutes(10));
 
-    /** After a refresh that failed. */
+    /** The delay after a failed refresh. */
     private static final Duration AGAIN = Duration.ofSeconds(30);
 
-    /** A copy that is FAILED can be failed over as any other, days later too. */
+    /** A FAILED partition can be failed over like any other, even days later. */
     private static final Set<StateName> REFRESHED =
             EnumSet.of(StateName.MIRRORING, StateName.PAUSING, StateName.PAUSED, StateName.FAILED);
 
@@ -53,9 +53,9 @@ final class OffsetRefresh {
     }
 
     /**
-     * Refreshes if it is time to. What could not be refreshed is tried again later.
+     * Refreshes the offsets if that is due. Failed refreshes are retried later.
      *
-     * @param round what both sides looked like just now, null if the source was not seen: then all groups are refreshed
+     * @param round the latest state of both clusters; null if the source could not be read, and then all groups are refreshed
      */
     void run(@Nullable GroupRound round) {
         long nowMs = parts.state().nowMs();
@@ -79,7 +79,7 @@ final class OffsetRefresh {
     }
 
     private void refresh(Predicate<Pair> which) {
-        // Taken over first, as by a round: a stop that comes after the reads has this commit refused.
+        // The id is taken first, as in a round, so that a stop after the reads causes this commit to be rejected.
         await(parts.commits()::begin);
         GroupFacts facts = parts.facts();
         GroupSettings settings = facts.settings();

@@ -159,7 +159,7 @@ final class OffsetTransactions {
     }
 
     /**
-     * Repeats an attempt for the keys that have a retriable error.
+     * Retries an attempt for the keys that have a retriable error.
      *
      * @param attempt returns the error of each key; a key without one had no response
      * @return the last error of each key that did not succeed

@@ -40,7 +40,7 @@ public final class ProducerCommits implements GroupCommits {
     private volatile boolean closed;
 
     /**
-     * Makes it; nothing is connected yet.
+     * Creates an instance; nothing is connected yet.
      *
      * @param client settings of the destination
      * @param admin of the destination, for its live brokers; not closed here

@@ -20,8 +20,8 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a source from which record on retention at the destination keeps a partition. A copy that begins above it has lost its
- * beginning. Thread-safe; blocks.
+ * Requests from a source the first record of a partition that the destination's retention would keep. A mirror partition that starts above
+ * it has lost records at its start. Thread-safe; blocks.
  *
  * @param configs of the destination's topics
  */
@@ -29,7 +29,10 @@ public record RetainedRecords(ClusterConfigs configs) {
     /** Records this close to their end of life are not counted: clocks differ. */
     private static final long MARGIN_MS = 600_000;
 
-    /** Returns first offsets; partitions are left out where that is not decided by the age of records, or all are too old. */
+    /**
+     * Returns the first offsets. A partition is omitted if its retention is not determined by the age of records, or if all its records are
+     * too old.
+     */
     public LogStarts at(ClusterGroups source, Set<TopicPartition> partitions, long nowMs) {
         if (partitions.isEmpty()) {
             return LogStarts.NONE;
@@ -53,7 +56,9 @@ public record RetainedRecords(ClusterConfigs configs) {
         return new LogStarts(starts, failed);
     }
 
-    /** Time from which on records are kept for sure; empty where size decides too, or the configs cannot be read. */
+    /**
+     * Returns the time from which records are certain to be retained; empty if size also limits retention, or the configs cannot be read.
+     */
     private static OptionalLong keptSinceMs(@Nullable ConfigAnswer answer, long nowMs) {
         TopicConfigs topic = answer == null ? null : answer.configs();
         if (topic == null) {

@@ -21,9 +21,9 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
- * Sets start offsets of share groups. Kafka has no transaction for that, so nobody is fenced: a daemon that slept in between
- * can set back a group without members after its topic was stopped. Never beyond the log, and records that a share group is
- * given again are within its promise. A group may be refused for some of its partitions only. Thread-safe.
+ * Sets the start offsets of share groups. Kafka has no transaction for that, so there is no fencing: a daemon that was paused can rewind a
+ * group without members after its topic was stopped. The offset is never beyond the log, and redelivery is within a share group's
+ * guarantees. A group may be rejected for only some of its partitions. Thread-safe.
  */
 public final class ShareCommits implements GroupCommits {
     private final Admin admin;

@@ -51,7 +51,7 @@ record StopRound(GroupFacts facts, Map<TopicPartition, StopOffsets> stops) {
         return groups;
     }
 
-    /** Decides for partitions of a known range; one without is left as it is. */
+    /** Plans the commits for partitions with a known range; the others are left unchanged. */
     Commits commits(GroupOffsets present, Map<TopicPartition, LogRange> ranges) {
         Commits commits = new Commits(new HashMap<>(), new HashMap<>());
         present.offsets().forEach((group, offsets) -> {
@@ -82,7 +82,7 @@ record StopRound(GroupFacts facts, Map<TopicPartition, StopOffsets> stops) {
         return commits;
     }
 
-    /** Returns the failed reads that a retry may mend. A group that our principal may not read is skipped. */
+    /** Returns the failed reads that a retry may fix. A group that our principal may not read is skipped. */
     static List<String> unseen(GroupList local, GroupOffsets present, LogRanges logs) {
         List<String> unseen = new ArrayList<>(local.problems());
         present.unreadNow()

@@ -33,12 +33,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Clamps group offsets to the log before a stopped partition opens (hazards.md#stale-group-offsets), and moves groups that have
- * read everything past the mark (hazards.md#group-at-the-mark). It fences the previous sync first. An offset above the log end
- * would skip the first local records. Partitions that stop together are settled together.
+ * Clamps group offsets to the log before a stopped partition opens (hazards.md#stale-group-offsets), and moves groups that have read
+ * everything past the mark (hazards.md#group-at-the-mark). It fences the previous sync first. An offset above the log end would skip the
+ * first local records. Partitions that stop together are settled together.
  *
- * <p>A stop never waits for it longer than its patience, plus some time for each group that must be clamped: coordinators that
- * are down would hold up a failover. What is not settled then is logged. Thread-safe.
+ * <p>A stop never waits for it longer than its patience, plus some time for each group that must be clamped: coordinators that are down
+ * would hold up a failover. Groups that are still unsettled then are logged. Thread-safe.
  */
 public final class StopSettling {
     private static final Logger LOG = LoggerFactory.getLogger(StopSettling.class);
@@ -65,10 +65,10 @@ public final class StopSettling {
     /**
      * @param type of the groups
      * @param groups of the destination, of that type
-     * @param fence takes a mirror's transactional id from whoever holds it; completes when no commit that was decided before can
-     *     come any more; idempotent, does not block
-     * @param commits makes what is closed after use, by mirror; under a transactional id of this node, because all daemons stop
-     *     their partitions at the same time
+     * @param fence takes a mirror's transactional id from its current holder; completes when no commit that was decided earlier can still
+     *     arrive; idempotent, does not block
+     * @param commits creates a mirror's committer, which is closed after use; it uses a transactional id of this node, because all daemons
+     *     stop their partitions at the same time
      * @param patience of a stop
      * @param gathering delays the first pass, so that other partitions can join it
      */
@@ -120,13 +120,13 @@ public final class StopSettling {
     }
 
     /**
-     * Offsets to commit, by the present state of both sides.
+     * The offsets to commit, based on the current state of both sides.
      *
-     * @param unseen why something could not be read for the time being
+     * @param unseen the reasons for temporary read failures
      */
     private record Found(StopRound.Commits commits, List<String> unseen) {}
 
-    /** Settles some partitions of a mirror: a script that is run again until it succeeds or patience ends. */
+    /** Settles some partitions of a mirror, and retries until it succeeds or times out. */
     private final class Settling implements AutoCloseable {
         private final String mirror;
         private final Set<TopicPartition> partitions;
@@ -329,7 +329,7 @@ public final class StopSettling {
                     .map(settings -> new GroupScope(settings.groups()))
                     .orElse(GroupScope.ALL);
         } catch (IllegalArgumentException e) {
-            // Patterns that nobody can read cannot have been synced by; a stop goes on all the same.
+            // Invalid patterns cannot have been used for a sync; the stop continues regardless.
             return GroupScope.ALL;
         }
     }

@@ -26,7 +26,7 @@ final class TrackedOffsets {
     /** Commits that were not read back yet. One that failed, or was rejected for another topic, may have taken effect. */
     private final Map<TopicPartition, CommittedOffset> sent = new HashMap<>();
 
-    /** What an earlier coordinator recorded, until the offsets are read. */
+    /** The entry that an earlier coordinator recorded, until the offsets are read. */
     private @Nullable SyncedGroup inherited;
 
     private boolean hadMembers;
@@ -51,7 +51,7 @@ final class TrackedOffsets {
     }
 
     /**
-     * Takes the offsets that the destination has now.
+     * Observes the offsets that the destination has now.
      *
      * @param active the group has members
      * @param joined it has or had members
@@ -151,7 +151,7 @@ final class TrackedOffsets {
         sent.put(partition, offset);
     }
 
-    /** The destination accepted what was announced to {@link #sending}. */
+    /** The destination accepted the offset that was passed to {@link #sending}. */
     void committed(TopicPartition partition) {
         CommittedOffset offset = sent.get(partition);
         if (offset != null) {

@@ -71,7 +71,7 @@ final class BatchCheckTest {
         return bytes(MemoryRecords.withRecords(100, of(type), 3, content));
     }
 
-    /** A batch whose content is anything. */
+    /** A batch with arbitrary content. */
     private static byte[] batch(CompressionType type, int count, int attributes, byte[] content) throws IOException {
         ByteBufferOutputStream packed = new ByteBufferOutputStream(1 << 10);
         try (OutputStream out = of(type).wrapForOutput(packed, (byte) 2)) {
@@ -110,7 +110,7 @@ final class BatchCheckTest {
 
     @ParameterizedTest
     @EnumSource(CompressionType.class)
-    void whatProducersWriteIsGood(CompressionType type) throws IOException {
+    void batchesWrittenByProducersAreValid(CompressionType type) throws IOException {
         ByteArrayOutputStream several = new ByteArrayOutputStream();
         for (int records : List.of(1, 7, 3_000)) {
             several.writeBytes(batch(type, records));
@@ -123,7 +123,7 @@ final class BatchCheckTest {
 
     @ParameterizedTest
     @EnumSource(CompressionType.class)
-    void aSizeThatNoBrokerHasMemoryForIsFound(CompressionType type) throws IOException {
+    void aSizeThatExceedsAnyBrokersMemoryIsDetected(CompressionType type) throws IOException {
         byte[] batch = batch(type, 1, 0, varints(Integer.MAX_VALUE - 8, 0, 0));
         assertThat(batch).hasSizeLessThan(120);
         assertThat(content(batch))
@@ -138,7 +138,7 @@ final class BatchCheckTest {
             value = CompressionType.class,
             names = {"NONE"},
             mode = EnumSource.Mode.EXCLUDE)
-    void littleThatBecomesMuchIsFound(CompressionType type) throws IOException {
+    void aSmallBatchThatExpandsExcessivelyIsDetected(CompressionType type) throws IOException {
         // 100 KB of records without key and value need 2 MB of objects.
         ByteArrayOutputStream many = new ByteArrayOutputStream();
         for (int i = 0; i < 12_000; i++) {
@@ -170,7 +170,7 @@ final class BatchCheckTest {
     }
 
     @Test
-    void endsOfTransactionsAreGood() {
+    void transactionMarkersAreValid() {
         for (ControlRecordType type : List.of(ControlRecordType.ABORT, ControlRecordType.COMMIT)) {
             MemoryRecords marker =
                     MemoryRecords.withEndTransactionMarker(9, (short) 1, new EndTransactionMarker(type, 4));
@@ -182,9 +182,9 @@ final class BatchCheckTest {
                 .isEmpty();
     }
 
-    /** As a stop writes it: a failback copies it. */
+    /** A failback replicates the mark that a stop wrote. */
     @Test
-    void theMarkOfAStopIsGood() {
+    void theMarkOfAStopIsValid() {
         byte[] record = {28, 0, 0, 0, 8, 0, 0, 0, 7, 4, 0, 0, 0};
         record[0] = (byte) (2 * (record.length - 1));
         assertThat(control(raw(CONTROL, 1, ByteBuffer.wrap(record)))).isEmpty();
@@ -193,7 +193,7 @@ final class BatchCheckTest {
     }
 
     @Test
-    void thePaddedMarkIsGoodToo() {
+    void thePaddedMarkIsValid() {
         byte[] record = {32, 0, 0, 0, 8, 0, 0, 0, 7, 12, 0, 0, 0, 0, 0, 0, 0};
         assertThat(control(raw(CONTROL, 1, ByteBuffer.wrap(record)))).isEmpty();
     }
@@ -215,7 +215,7 @@ final class BatchCheckTest {
 
     /** The layout of make_tx_control_batch in Redpanda 21.11 to 24.3: the coordinator epoch is always 0. */
     @Test
-    void markersOfRedpandaAreGood() {
+    void markersOfRedpandaAreValid() {
         assertThat(control(controlBatch(9, TRANSACTIONAL, new byte[] {0, 0, 0, 0}, new byte[6])))
                 .isEmpty();
         assertThat(control(controlBatch(9, TRANSACTIONAL, new byte[] {0, 0, 0, 1}, new byte[6])))
@@ -228,7 +228,7 @@ final class BatchCheckTest {
      */
     @ParameterizedTest
     @CsvSource({"COMMIT, 0, 0, 1681906504073, 3680477367", "ABORT, 1, 1, 1681907428939, 3624580406"})
-    void markersOfConfluentServerAreGood(
+    void markersOfConfluentServerAreValid(
             ControlRecordType type, long producerId, short producerEpoch, long timestamp, long checksum) {
         MemoryRecords marker = MemoryRecords.withEndTransactionMarker(
                 5, timestamp, 0, producerId, producerEpoch, new EndTransactionMarker(type, 0));
@@ -262,7 +262,7 @@ final class BatchCheckTest {
     }
 
     @Test
-    void otherControlBatchesAreFound() throws IOException {
+    void otherControlBatchesAreDetected() throws IOException {
         byte[] good = bytes(MemoryRecords.withEndTransactionMarker(
                 9, (short) 1, new EndTransactionMarker(ControlRecordType.ABORT, 4)));
         byte[] unknown = good.clone();
@@ -282,9 +282,9 @@ final class BatchCheckTest {
         }
     }
 
-    /** What the check lets through, Kafka reads, within the memory that the check allows. */
+    /** Kafka can read every batch that passes the check, within the memory that the check allows. */
     @Test
-    void damagedBatches() {
+    void corruptBatchesThatPassTheCheckAreReadableByKafka() {
         List<byte[]> valid = new ArrayList<>();
         for (CompressionType type : CompressionType.values()) {
             valid.add(batch(type, 12));
@@ -311,7 +311,7 @@ final class BatchCheckTest {
         }
     }
 
-    /** As the log cleaner does. */
+    /** Reads the records as the log cleaner does. */
     private static void read(byte[] input) {
         for (RecordBatch batch :
                 MemoryRecords.readableRecords(ByteBuffer.wrap(input)).batches()) {

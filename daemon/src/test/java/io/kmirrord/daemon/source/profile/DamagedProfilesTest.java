@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files of source profiles with damaged keys and values: usable, or refused without a word of the password. */
+/** Tests that profiles with corrupt keys and values are either usable or rejected without revealing the password. */
 final class DamagedProfilesTest {
     private static final String SECRET = "hunter2hunter2";
 
@@ -20,7 +20,7 @@ final class DamagedProfilesTest {
     Path dir;
 
     @Test
-    void everyProfileIsUsableOrRefused() {
+    void everyProfileIsUsableOrRejected() {
         ProfileFolder folder = new ProfileFolder(dir);
         String password = folder.secret("password", SECRET);
         List<String> valid = List.of("""

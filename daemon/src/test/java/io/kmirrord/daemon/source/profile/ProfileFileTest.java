@@ -158,7 +158,7 @@ final class ProfileFileTest {
         }
     }
 
-    /** A key whose value names a class would let whoever writes the file run code; and each would skip a check. */
+    /** A key whose value names a class would let the file's author run code, and each of these would skip a check. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -196,7 +196,7 @@ final class ProfileFileTest {
     }
 
     @Test
-    void everybodyMayNotReadAPassword() {
+    void aWorldReadablePasswordIsRejected() {
         String password = folder.file("password", "hunter2", "rw-r--r--").toString();
         assertThat(problem(
                         "security.protocol", "SASL_SSL",
@@ -226,7 +226,7 @@ final class ProfileFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"PLAIN", "OAUTHBEARER"})
-    void credentialsDoNotGoInTheClearUnlessTheFileSaysSo(String mechanism) {
+    void credentialsAreNotSentInPlainTextUnlessTheProfileAllowsIt(String mechanism) {
         String secret = folder.secret("secret", "s3cret");
         if (mechanism.equals("PLAIN")) {
             set("sasl.username", "mirror", "sasl.password.file", secret);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The folder of profiles: what is in force while its files change. */
+/** Tests which profile is in effect while its files change. */
 final class SourceProfilesTest {
     private static final Map<String, String> MINIMAL = Map.of("bootstrap.servers", "a:9092,b:9092");
 
@@ -51,7 +51,7 @@ final class SourceProfilesTest {
     }
 
     @Test
-    void anAddressIsEnoughForASourceInPlainTextWhoseAclsStayThere() throws ProfileException {
+    void anAddressIsEnoughForAPlaintextSourceWhoseAclsAreNotSynced() throws ProfileException {
         folder.write(MINIMAL);
         SourceProfile west = profiles.of(ProfileFolder.west());
         assertThat(west.bootstrap()).containsExactly(Endpoint.parse("a:9092"), Endpoint.parse("b:9092"));
@@ -62,7 +62,7 @@ final class SourceProfilesTest {
     }
 
     @Test
-    void whatMayBeTakenIsNarrowedByTheFileAlone() throws ProfileException {
+    void onlyTheProfileFileRestrictsWhatMayBeMirrored() throws ProfileException {
         folder.write(Map.of(
                 "bootstrap.servers", "a:9092",
                 "address.map", "a:9092=c:9093",
@@ -93,7 +93,7 @@ final class SourceProfilesTest {
     }
 
     @Test
-    void aFileThatCannotBeUsedAnyMoreLeavesTheLastGoodOneInForce() throws Exception {
+    void theLastValidProfileStaysInEffectWhenItsFileBecomesUnusable() throws Exception {
         Path file = folder.write(MINIMAL);
         SourceProfile good = profiles.of(ProfileFolder.west());
         Map<String, String> digests = profiles.digests();
@@ -121,7 +121,7 @@ final class SourceProfilesTest {
     }
 
     @Test
-    void aRenewedCertificateIsTakenUp() throws Exception {
+    void aRenewedCertificateIsLoaded() throws Exception {
         CertificateAuthority authority = CertificateAuthority.create(dir.resolve("certificates"));
         Path file = authority.issueExpired("mirror").pem();
         folder.write(Map.of(
@@ -143,7 +143,7 @@ final class SourceProfilesTest {
     }
 
     @Test
-    void filesThatOthersCanChangeAreRefusedUntilTheirPermissionsAreCorrected() throws Exception {
+    void filesThatOthersCanChangeAreRejectedUntilTheirPermissionsAreCorrected() throws Exception {
         Path file = folder.write(MINIMAL);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-r--"));
         assertThatThrownBy(() -> profiles.of(ProfileFolder.west()))
@@ -166,7 +166,7 @@ final class SourceProfilesTest {
     }
 
     @Test
-    void filesOfAnotherUserAreRefused() throws IOException {
+    void filesOfAnotherUserAreRejected() throws IOException {
         Path file = folder.write(MINIMAL);
         int owner = (Integer) Files.getAttribute(file, "unix:uid");
         if (owner == 0) {
@@ -180,7 +180,7 @@ final class SourceProfilesTest {
     }
 
     @Test
-    void aSourceThatIsNamedByItsAddressIsRefusedUnlessTheHostAllowsIt() throws ProfileException {
+    void aSourceNamedByItsAddressIsRejectedUnlessTheHostAllowsIt() throws ProfileException {
         SourceSettings settings = ProfileFolder.settings(Map.of("source.bootstrap.servers", "evil:9092"));
         assertThatThrownBy(() -> profiles.of(settings))
                 .isInstanceOf(ProfileException.class)

@@ -87,7 +87,7 @@ final class SourcesGuideTest {
         ProfileFolder folder = new ProfileFolder(dir);
         folder.file("west.properties", String.join("\n", lines), "rw-r-----");
         assertThat(folder.profiles().of(ProfileFolder.west()).bootstrap()).hasSize(2);
-        // What it shows as comments is known too: only the files that it names are not there.
+        // The commented-out keys are valid too: only the files that they name are missing.
         folder.file(
                 "west.properties",
                 lines.stream()

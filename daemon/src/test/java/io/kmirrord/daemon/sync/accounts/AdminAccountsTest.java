@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class AdminAccountsTest {
 
     @Test
-    void theOwnUserIsThatOfAScramLogin() {
+    void theOwnUserIsTheOneThatAuthenticatesWithScram() {
         String jaas =
                 "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"a b\" password=\"c\";";
         assertThat(AdminAccounts.userOf(Map.of("sasl.mechanism", "SCRAM-SHA-512", "sasl.jaas.config", jaas)))
@@ -20,7 +20,7 @@ final class AdminAccountsTest {
     }
 
     @Test
-    void anEntityIsNamedInTheOrderOfKafkasToolsAndDefaultsAreTold() {
+    void anEntityIsNamedInTheOrderOfKafkasToolsAndDefaultsAreShown() {
         Map<String, String> parts = new HashMap<>();
         parts.put(ClientQuotaEntity.CLIENT_ID, null);
         parts.put(ClientQuotaEntity.USER, "ada");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The table of the guide, and what is never synced. */
+/** Tests the table in the guide, and the ACLs that are never synced. */
 final class AclPlanTest {
     private static final AclBinding ACL = read("orders", "User:app");
     private static final AclScope ALL = scope("*", "*");
@@ -47,7 +47,9 @@ final class AclPlanTest {
                 one(source), one(here), scope, new AclMemory(one(own), one(before), one(after)), Set.of()));
     }
 
-    /** {@code own}: in this mirror's memory; {@code before} and {@code after}: in that of mirrors which sort so. */
+    /**
+     * {@code own}: in this mirror's memory; {@code before} and {@code after}: in the memory of mirrors whose names sort before or after it.
+     */
     @ParameterizedTest
     @CsvSource({
         // source, here, own, before, after: added, removed, set back, remembered
@@ -59,7 +61,7 @@ final class AclPlanTest {
         "false, true,  true,  false, false,  false, true,  false, true",
         "false, true,  false, false, false,  false, false, false, false",
         "false, false, true,  false, false,  false, false, false, false",
-        // Another mirror's is taken on, and removed by the last, or by the one that sorts first.
+        // Another mirror's ACL is adopted, and removed by the last mirror, or by the one that sorts first.
         "true,  true,  false, true,  false,  false, false, false, true",
         "true,  true,  false, false, true,   false, false, false, true",
         "false, true,  true,  true,  false,  false, false, false, false",
@@ -88,7 +90,7 @@ final class AclPlanTest {
     }
 
     @Test
-    void whatLeavesTheScopeGoesAsIfTheSourceHadItNoMore() {
+    void anAclThatLeavesTheScopeIsRemovedAsIfDeletedOnTheSource() {
         assertThat(plan(true, true, true, false, false, scope("pay", "*")).removed())
                 .containsExactly(ACL);
         assertThat(plan(true, true, false, false, false, scope("pay", "*")).removed())
@@ -119,7 +121,7 @@ final class AclPlanTest {
     }
 
     @Test
-    void noSettingOfAMirrorWidensWhatTheHostAllows() {
+    void noMirrorSettingWidensTheHostsPolicy() {
         AclBinding users = read("users", "User:app");
         AclPlan plan = within("topic;orders;*;*;*", Set.of(ACL, users), Set.of(), Set.of());
         assertThat(plan.added()).containsExactly(ACL);
@@ -129,9 +131,9 @@ final class AclPlanTest {
         });
     }
 
-    /** Whoever may write to the state topic could have the daemons remove a DENY of the operators otherwise. */
+    /** Otherwise any writer of the state topic could make the daemons remove an operator's DENY. */
     @Test
-    void whatARecordClaimsToHaveAddedStaysUnlessTheHostAllowsIt() {
+    void anAclRecordedAsAddedStaysUnlessTheHostsPolicyAllowsIt() {
         AclBinding deny = acl(ResourceType.TOPIC, "salaries", "User:b", AclOperation.READ, AclPermissionType.DENY);
         AclBinding cluster =
                 acl(ResourceType.CLUSTER, "kafka-cluster", "User:ops", AclOperation.ALTER, AclPermissionType.ALLOW);
@@ -148,7 +150,7 @@ final class AclPlanTest {
     }
 
     @Test
-    void addedAndRemovedAreTellableByWhetherTheyTakeRights() {
+    void addedAndRemovedAclsAreSplitByWhetherTheyRevokePermissions() {
         AclBinding deny = acl(ResourceType.GROUP, "g", "User:b", AclOperation.READ, AclPermissionType.DENY);
         AclPlan plan = AclPlan.of(new AclSituation(Set.of(ACL, deny), Set.of(), ALL, AclMemory.NONE, Set.of()));
         assertThat(plan.added(AclPermissionType.DENY)).containsExactly(deny);
@@ -171,7 +173,7 @@ final class AclPlanTest {
     }
 
     @Test
-    void rightsOnTheClusterAndOnItsInternalsAreNeverSynced() {
+    void permissionsOnTheClusterAndItsInternalsAreNeverSynced() {
         assertThat(blocked(of(ResourceType.CLUSTER, PatternType.LITERAL, "kafka-cluster")))
                 .containsExactly("RESOURCE_NEVER_SYNCED");
         assertThat(blocked(of(ResourceType.DELEGATION_TOKEN, PatternType.LITERAL, "t")))
@@ -190,7 +192,7 @@ final class AclPlanTest {
     }
 
     @Test
-    void othersAreSyncedWhateverTheyReach() {
+    void otherAclsAreSyncedWhateverTheyMatch() {
         assertThat(blocked(
                         of(ResourceType.TOPIC, PatternType.LITERAL, "*"),
                         of(ResourceType.TOPIC, PatternType.LITERAL, "_"),
@@ -203,7 +205,7 @@ final class AclPlanTest {
     }
 
     @Test
-    void whatShutsOutEveryoneIsNeverSynced() {
+    void anAclThatLocksOutEveryoneIsNeverSynced() {
         assertThat(blocked(acl(ResourceType.TOPIC, "a", "User:*", AclOperation.ALL, AclPermissionType.DENY)))
                 .containsExactly("DENY_EVERYONE");
         assertThat(blocked(acl(ResourceType.TOPIC, "a", "User:*", AclOperation.ALL, AclPermissionType.ALLOW)))
@@ -225,7 +227,7 @@ final class AclPlanTest {
                 new AccessControlEntry(principal, "*", operation, AclPermissionType.ALLOW));
     }
 
-    /** Where the mirror's scope is all, and nothing is excluded. */
+    /** Plans with a mirror scope that covers all ACLs and excludes none. */
     private static AclPlan denied(AclBinding deny, AclMemory memory, AclBinding... here) {
         AclScope all = new AclScope(new AclSettings(true, List.of(new AclRule("*", "*", "*", "*", "*")), List.of(), 1));
         return AclPlan.of(
@@ -251,14 +253,14 @@ final class AclPlanTest {
         "TRANSACTIONAL_ID, LITERAL, kmirrord, false",
         "TRANSACTIONAL_ID, PREFIXED, kmirrord-another-, false",
     })
-    void whatMayShutOutTheDaemonsIsNeverSynced(ResourceType type, PatternType pattern, String name, boolean blocked) {
+    void anAclThatMayLockOutTheDaemonsIsNeverSynced(ResourceType type, PatternType pattern, String name, boolean blocked) {
         AclPlan plan = denied(deny(type, pattern, name), AclMemory.NONE, DAEMONS);
         assertThat(plan.added()).hasSize(blocked ? 0 : 1);
         assertThat(plan.skipped()).extracting(Skipped::reason).isEqualTo(blocked ? List.of("DENY_DAEMONS") : List.of());
     }
 
     @Test
-    void aBarThatATopicsNameMeansAlreadyIsToldAsBefore() {
+    void aDenyThatNamesAnInternalTopicIsReportedAsInternalTopic() {
         for (AclBinding internal : List.of(
                 deny(ResourceType.TOPIC, PatternType.LITERAL, "__mirror_state"),
                 deny(ResourceType.TOPIC, PatternType.PREFIXED, "prog"))) {
@@ -268,7 +270,7 @@ final class AclPlanTest {
     }
 
     @Test
-    void whoeverHasRightsOfDaemonsHereMayBeOne() {
+    void anyPrincipalWithDaemonPermissionsOnTheDestinationMayBeADaemon() {
         AclBinding deny = deny(ResourceType.TOPIC, PatternType.LITERAL, "*");
         for (AclBinding right : List.of(
                 DAEMONS,
@@ -313,7 +315,7 @@ final class AclPlanTest {
     }
 
     @Test
-    void aRightThatASyncHasAddedMakesNobodyADaemon() {
+    void aPermissionAddedByASyncDoesNotIdentifyADaemon() {
         AclBinding deny = deny(ResourceType.TOPIC, PatternType.LITERAL, "*");
         AclBinding right = allow(ResourceType.TOPIC, PatternType.LITERAL, "*", "User:kmirrord", AclOperation.WRITE);
         for (AclMemory memory : claims(right)) {
@@ -321,9 +323,9 @@ final class AclPlanTest {
         }
     }
 
-    /** No sync adds rights on the state topic: a record that claims it would have the daemons shut themselves out. */
+    /** No sync adds permissions on the state topic: a record that claims so would make the daemons lock themselves out. */
     @Test
-    void aForgedClaimOfTheDaemonsOwnRightsIsNotBelieved() {
+    void aForgedClaimOfTheDaemonsOwnPermissionsIsNotTrusted() {
         AclBinding deny = deny(ResourceType.TOPIC, PatternType.LITERAL, "*");
         for (AclMemory memory : claims(DAEMONS)) {
             AclPlan plan = denied(deny, memory, DAEMONS);
@@ -334,7 +336,7 @@ final class AclPlanTest {
     }
 
     @Test
-    void aDenyThatIsHereAlreadyAndMayShutOutDaemonsIsTakenAway() {
+    void anExistingDenyThatMayLockOutDaemonsIsRemoved() {
         AclBinding deny = deny(ResourceType.TOPIC, PatternType.LITERAL, "*");
         AclPlan plan = denied(deny, new AclMemory(Set.of(deny), Set.of(), Set.of()), DAEMONS, deny);
         assertThat(plan.removed()).containsExactly(deny);
@@ -344,13 +346,13 @@ final class AclPlanTest {
     }
 
     @Test
-    void whatThisReleaseDoesNotKnowIsTold() {
+    void anAclUnknownToThisReleaseIsReported() {
         AclBinding strange = acl(ResourceType.TOPIC, "a", "User:b", AclOperation.UNKNOWN, AclPermissionType.ALLOW);
         assertThat(blocked(strange)).containsExactly("UNSUPPORTED");
     }
 
     @Test
-    void whatIsExcludedIsNotEvenTold() {
+    void anExcludedAclIsNotReported() {
         assertThat(blocked(acl(
                         ResourceType.CLUSTER,
                         "kafka-cluster",

@@ -46,7 +46,7 @@ final class AclRecordsTest {
     }
 
     @Test
-    void aChangeIsTheNextRevisionAndTheLastOneGoes() {
+    void aChangeIncrementsTheRevisionAndRemovingTheLastAclDeletesTheRecord() {
         Map<RecordKey.AclSync, RecordValue.AclSync> before =
                 Map.of(KEY, new RecordValue.AclSync(4, List.of(OF_X), 1, Map.of()));
         assertThat(changes(before, read("a", "User:y")))
@@ -57,7 +57,7 @@ final class AclRecordsTest {
     }
 
     @Test
-    void whatThisReleaseHasNoWordForIsNotOursToRemove() {
+    void anAclUnknownToThisReleaseIsNeverRemoved() {
         RecordValue.AclSync strange =
                 new RecordValue.AclSync(1, List.of(new Acl("User:x", "*", "TELEPORT", "ALLOW"), OF_X), 1, Map.of());
         assertThat(AclRecords.acls(Map.of(KEY, strange))).containsExactly(read("a", "User:x"));

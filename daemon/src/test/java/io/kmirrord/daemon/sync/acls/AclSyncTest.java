@@ -108,7 +108,7 @@ final class AclSyncTest {
     }
 
     @Test
-    void whatTheSourceHasInScopeComesAndGoesAndTheDestinationsOwnStays() {
+    void sourceAclsInScopeAreAddedAndRemovedAndTheDestinationsOwnStay() {
         source.put(A, B, OUT_OF_SCOPE);
         here.put(B, OF_DAEMONS);
         assertThat(round()).isEmpty();
@@ -148,7 +148,7 @@ final class AclSyncTest {
     }
 
     @Test
-    void whatIsAddedIsRecordedBeforeItIsAdded() {
+    void anAclIsRecordedBeforeItIsAdded() {
         source.put(A);
         topic.refuse(new IllegalStateException("no state topic"));
         assertThatThrownBy(this::round).hasMessageContaining("no state topic");
@@ -159,7 +159,7 @@ final class AclSyncTest {
     }
 
     @Test
-    void whatAnOperatorRemovesHereIsSetBack() {
+    void anAclThatAnOperatorRemovesOnTheDestinationIsRestored() {
         source.put(A);
         round();
         here.take(A);
@@ -168,7 +168,7 @@ final class AclSyncTest {
     }
 
     @Test
-    void rightsAreTakenBeforeOthersAreGiven() {
+    void permissionsAreRevokedBeforeOthersAreGranted() {
         AclBinding allow = read("orders-c", "User:new");
         AclBinding oldDeny = acl(ResourceType.TOPIC, "orders-c", "User:old", AclOperation.READ, AclPermissionType.DENY);
         source.put(A, oldDeny);
@@ -182,7 +182,7 @@ final class AclSyncTest {
     }
 
     @Test
-    void whatADenyLimitsIsNotGivenWhileThatIsRefusedAndOthersAre() {
+    void aRejectedDenyBlocksOnlyThePermissionsThatItLimits() {
         AclBinding deny = acl(ResourceType.TOPIC, "orders-a", "User:app", AclOperation.READ, AclPermissionType.DENY);
         source.put(A, B, deny);
         here.refuseChange(deny, new AclRefusal(AclRefusal.Kind.INVALID, "no such principal"));
@@ -205,7 +205,7 @@ final class AclSyncTest {
     }
 
     @Test
-    void aDenyForARangeThatIsNotMatchedHereTakesTheRightsAlongThatItLimits() {
+    void aDenyForAnUnsupportedRangeBlocksThePermissionsThatItLimits() {
         here.matchesRanges(false);
         AclBinding deny = from("10.0.0.0/8", AclPermissionType.DENY);
         AclBinding elsewhere = from("192.168.0.1", AclPermissionType.ALLOW);
@@ -223,7 +223,7 @@ final class AclSyncTest {
     }
 
     @Test
-    void aRightThatIsHereAlreadyStaysWhenADenyThatIsNotMatchedHereComesToLimitIt() {
+    void anExistingPermissionStaysWhenAnUnsupportedDenyStartsToLimitIt() {
         here.matchesRanges(false);
         source.put(A);
         round();
@@ -258,7 +258,7 @@ final class AclSyncTest {
     }
 
     @Test
-    void missingRightsAreNamedOnceAndChangeNothing() {
+    void missingPermissionsAreNamedOnceAndChangeNothing() {
         source.put(A);
         round();
         source.refuse(DENIED);
@@ -290,7 +290,7 @@ final class AclSyncTest {
     }
 
     @Test
-    void whatCouldNotBeAddedIsNotTakenForItsOwnWhenAnOperatorAddsIt() {
+    void aRejectedAclIsNotAdoptedWhenAnOperatorAddsIt() {
         source.put(A);
         here.refuseChanges(DENIED);
         List<Skipped> skipped = round();
@@ -306,7 +306,7 @@ final class AclSyncTest {
     }
 
     @Test
-    void whatAnotherMirrorTakesOnMeanwhileIsNotRemoved() {
+    void anAclThatAnotherMirrorAdoptsMeanwhileIsNotRemoved() {
         define(OTHER, 1, SINCE, Map.of());
         source.put(A);
         round();
@@ -324,7 +324,7 @@ final class AclSyncTest {
     }
 
     @Test
-    void anotherClusterOrASilentSourceIsNotASourceThatRemovedAll() {
+    void anotherClusterOrAnUnresponsiveSourceRemovesNoAcls() {
         source.put(A);
         round();
         FakeAcls elsewhere = new FakeAcls("another");
@@ -343,7 +343,7 @@ final class AclSyncTest {
     }
 
     @Test
-    void whatIsNotEnabledOrNotMirroredChangesNothing() {
+    void nothingChangesWhileTheSyncIsDisabledOrNothingIsMirrored() {
         source.put(A);
         round();
         source.take(A);
@@ -361,7 +361,7 @@ final class AclSyncTest {
     }
 
     @Test
-    void whatIsStoppedOrDisabledBetweenLookAndChangeIsLeftAlone() {
+    void nothingChangesIfStoppedOrDisabledBetweenReadAndWrite() {
         source.put(A);
         source.onRead(() -> desired(MIRROR, 1, Desired.STOPPED));
         round();
@@ -403,11 +403,11 @@ final class AclSyncTest {
     }
 
     @Test
-    void twoMirrorsThatDropAnAclAtOnceDoNotLeaveIt() {
+    void anAclThatTwoMirrorsDropConcurrentlyIsRemoved() {
         bothHaveIt();
         source.take(A);
         otherSource.take(A);
-        // The other's round lies between this one's look and its writes.
+        // The other mirror's round runs between this one's read and its writes.
         source.onRead(() -> {
             source.onRead(() -> {});
             topic.put(new RecordKey.AclSync(OTHER, SINCE, "TOPIC", "LITERAL", "orders-a"), null);
@@ -435,7 +435,7 @@ final class AclSyncTest {
     }
 
     @Test
-    void unknownPrincipalsAndBarredOnesAreTold() {
+    void unknownAndBlockedPrincipalsAreReported() {
         source.put(A, acl(ResourceType.TOPIC, "orders-b", "User:*", AclOperation.ALL, AclPermissionType.DENY));
         source.user("app");
         here.user("someone");
@@ -458,7 +458,7 @@ final class AclSyncTest {
     }
 
     @Test
-    void aDryLookTellsWhatWouldBeDoneAndDoesNothing() {
+    void aDryRunReportsThePlanAndChangesNothing() {
         define(MIRROR, 2, SINCE, Map.of("acls.sync.enabled", "false"));
         desired(MIRROR, 1, Desired.STOPPED);
         source.put(A, OUT_OF_SCOPE);

@@ -31,7 +31,7 @@ final class AclUsersTest {
     }
 
     @Test
-    void aUserOfTheSourceThatIsNotHereIsToldOnce() {
+    void aSourceUserMissingOnTheDestinationIsReportedOnce() {
         assertThat(told(users("a", "b"), users("b"))).containsExactly("User:a PRINCIPAL_UNKNOWN");
         assertThat(told(users("a"), users())).containsExactly("User:a PRINCIPAL_UNKNOWN");
         assertThat(told(users("a"), users("a"))).isEmpty();
@@ -39,7 +39,7 @@ final class AclUsersTest {
     }
 
     @Test
-    void whereTheSourceDoesNotTellUsersHereAreCompared() {
+    void theDestinationsUsersAreComparedIfTheSourceListsNone() {
         assertThat(told(UNSUPPORTED, users("b"))).containsExactly("User:a PRINCIPAL_UNKNOWN");
         assertThat(told(UNSUPPORTED, users())).isEmpty();
         assertThat(told(DENIED, users("b")))
@@ -47,7 +47,7 @@ final class AclUsersTest {
     }
 
     @Test
-    void aMissingRightIsNamed() {
+    void aMissingPermissionIsNamed() {
         assertThat(AclUsers.notes(WANTED, users("a"), DENIED))
                 .extracting(Skipped::text)
                 .containsExactly(

@@ -51,7 +51,7 @@ final class ConfigPlanTest {
                 now));
     }
 
-    /** Plays the destination and the state topic: what comes next is decided after it. */
+    /** Applies the plan as the destination and the state topic would, so that the next plan builds on it. */
     private ConfigPlan carriedOut() {
         ConfigPlan plan = plan();
         Map<String, String> after = new HashMap<>(here);
@@ -76,7 +76,7 @@ final class ConfigPlanTest {
     }
 
     @Test
-    void whatTheSourceSetsIsSetAndRememberedOnce() {
+    void aConfigSetOnTheSourceIsSetAndRecordedOnce() {
         source = Map.of("segment.bytes", "1048576", "retention.ms", "700000000");
         ConfigPlan plan = carriedOut();
         assertThat(plan.change()).isEqualTo(new ConfigChange(source, Set.of()));
@@ -87,7 +87,7 @@ final class ConfigPlanTest {
     }
 
     @Test
-    void whatTheSourceChangesIsChanged() {
+    void aConfigChangedOnTheSourceIsChanged() {
         source = Map.of("segment.bytes", "2097152");
         here = Map.of("segment.bytes", "1048576");
         taken = here;
@@ -97,7 +97,7 @@ final class ConfigPlanTest {
     }
 
     @Test
-    void whatTheSourceRemovesIsRemovedAndForgottenOnceItIsGone() {
+    void aConfigRemovedOnTheSourceIsRemovedAndThenForgotten() {
         here = Map.of("segment.bytes", "1048576");
         taken = here;
         ConfigPlan plan = carriedOut();
@@ -121,7 +121,7 @@ final class ConfigPlanTest {
     }
 
     @Test
-    void whatBothHaveAlreadyGoesWithTheSourceFromThenOn() {
+    void aConfigThatBothAlreadyHaveFollowsTheSourceFromThenOn() {
         source = Map.of("segment.bytes", "1048576");
         here = source;
         assertThat(carriedOut().change().isEmpty()).isTrue();
@@ -130,7 +130,7 @@ final class ConfigPlanTest {
     }
 
     @Test
-    void whatIsChangedHereIsSetBackAndTold() {
+    void aChangeOnTheDestinationIsRevertedAndReported() {
         source = Map.of("retention.ms", "1000", "segment.bytes", "1048576");
         taken = source;
         here = Map.of("retention.ms", "9000");
@@ -152,7 +152,7 @@ final class ConfigPlanTest {
     }
 
     @Test
-    void whatIsExcludedIsLeftAsItIsAlsoIfItWasTakenOverBefore() {
+    void anExcludedConfigIsLeftUnchangedEvenIfItWasSyncedBefore() {
         settings = settings(OnShrink.DELAY, Map.of(), Set.of("segment.bytes", "flush.ms"));
         source = Map.of("segment.bytes", "1048576");
         here = Map.of("segment.bytes", "2097152", "flush.ms", "5");
@@ -162,7 +162,7 @@ final class ConfigPlanTest {
     }
 
     @Test
-    void aKeyThatTheDestinationDoesNotKnowIsReportedAndTheOthersGoOn() {
+    void aKeyUnknownToTheDestinationIsReportedAndTheOthersAreSynced() {
         source = Map.of("key.of.a.later.release", "1", "segment.bytes", "1048576");
         ConfigPlan plan = carriedOut();
         assertThat(plan.change().set()).isEqualTo(Map.of("segment.bytes", "1048576"));
@@ -174,7 +174,7 @@ final class ConfigPlanTest {
     }
 
     @Test
-    void aValueThatWasRefusedIsNotTriedUntilTheSourceHasAnother() {
+    void aRejectedValueIsNotRetriedUntilTheSourceChangesIt() {
         source = Map.of("segment.bytes", "14");
         refused = Map.of("segment.bytes", new RefusedValue("14", "at least 1048576", NOW));
         assertThat(plan().change().isEmpty()).isTrue();
@@ -187,7 +187,7 @@ final class ConfigPlanTest {
     @Test
     @DisplayName(
             "Source data loss: less retention waits until the source has held it for the delay, also over a change of owner")
-    void shrinkingWaits() {
+    void aShrinkIsDelayed() {
         source = Map.of("retention.ms", "1000");
         here = Map.of("retention.ms", "604800000");
         taken = here;
@@ -216,7 +216,7 @@ final class ConfigPlanTest {
     }
 
     @Test
-    void aShrinkThatTheSourceTakesBackIsForgottenAndAnotherBeginsAnew() {
+    void aShrinkRevertedOnTheSourceIsForgottenAndANewOneRestartsTheDelay() {
         source = Map.of("retention.ms", "1000");
         here = Map.of("retention.ms", "604800000");
         taken = here;
@@ -233,7 +233,7 @@ final class ConfigPlanTest {
     }
 
     @Test
-    void aShrinkIsAppliedAtOnceOrNeverWhereTheMirrorSaysSo() {
+    void aShrinkIsAppliedImmediatelyOrNeverIfTheMirrorIsSoConfigured() {
         source = Map.of("retention.ms", "1000");
         here = Map.of("retention.ms", "604800000");
         taken = here;
@@ -254,7 +254,7 @@ final class ConfigPlanTest {
         assertThat(plan().change().set()).isEqualTo(source);
     }
 
-    /** What holds here without a value of the topic's own: retention.ms of 7 days, retention.bytes of -1, delete. */
+    /** The destination's defaults are retention.ms of 7 days, retention.bytes of -1, and the delete policy. */
     @ParameterizedTest
     @CsvSource({
         "retention.ms, 1000, 999, true",
@@ -272,7 +272,7 @@ final class ConfigPlanTest {
         "cleanup.policy, compact, delete, true",
         "cleanup.policy, compact, 'compact,delete', true",
         "cleanup.policy, compact, , true",
-        // A log of events without keys would lose all but its newest segment by it.
+        // A log of records without keys would lose all but its newest segment.
         "cleanup.policy, , compact, true",
         "cleanup.policy, delete, compact, true",
         "cleanup.policy, delete, 'compact,delete', true",
@@ -281,7 +281,7 @@ final class ConfigPlanTest {
         "cleanup.policy, compact, '', false",
         "cleanup.policy, 'delete,compact', 'compact, delete', false",
         "cleanup.policy, 'delete,compact', delete, false",
-        // They hasten what may be deleted or compacted already.
+        // These only speed up deletion or compaction that is already permitted.
         "segment.bytes, 2097152, 1048576, false",
         "segment.ms, 86400000, 1000, false",
         "max.compaction.lag.ms, 86400000, 1000, false",
@@ -290,7 +290,7 @@ final class ConfigPlanTest {
         "min.compaction.lag.ms, 86400000, 0, false",
         "delete.retention.ms, , 1000, false",
     })
-    void onlyWhatLetsTheCopyKeepLessWaits(String key, String before, String after, boolean waits) {
+    void onlyChangesThatReduceRetentionAreDelayed(String key, String before, String after, boolean waits) {
         here = before == null ? Map.of() : Map.of(key, before);
         taken = here;
         source = after == null ? Map.of() : Map.of(key, after);
@@ -298,7 +298,7 @@ final class ConfigPlanTest {
         assertThat(plan().memory().shrinks().containsKey(key)).isEqualTo(waits);
     }
 
-    /** A compacted log keeps records for a time before they are compacted, and signs of deletion after it. */
+    /** A compacted log keeps records for a time before compaction, and tombstones for a time after it. */
     @ParameterizedTest
     @CsvSource({
         "min.compaction.lag.ms, 86400000, 0, true",
@@ -309,7 +309,7 @@ final class ConfigPlanTest {
         "delete.retention.ms, 86400001, , true",
         "max.compaction.lag.ms, , 1000, false",
     })
-    void aCompactedTopicWaitsForTheseToo(String key, String before, String after, boolean waits) {
+    void changesThatReduceTheRetentionOfACompactedTopicAreDelayedToo(String key, String before, String after, boolean waits) {
         here = new HashMap<>(Map.of("cleanup.policy", "compact"));
         source = new HashMap<>(here);
         if (before != null) {
@@ -323,7 +323,7 @@ final class ConfigPlanTest {
     }
 
     @Test
-    void compactionThatWaitsKeepsNothingElseAwayAndIsDroppedIfTakenBack() {
+    void delayedCompactionBlocksNoOtherConfigAndIsDroppedIfReverted() {
         here = Map.of("cleanup.policy", "delete");
         taken = here;
         source = Map.of("cleanup.policy", "compact", "segment.bytes", "1048576");
@@ -358,7 +358,7 @@ final class ConfigPlanTest {
     }
 
     @Test
-    void segmentsGrowAlsoWhereTheSourceHasNoValueOfTheTopic() {
+    void segmentsGrowEvenIfTheSourceHasNoTopicLevelValue() {
         here = Map.of("segment.bytes", "1048576");
         largeBatches = true;
         carriedOut();
@@ -368,7 +368,7 @@ final class ConfigPlanTest {
     }
 
     @Test
-    void aSpellingOfTheDestinationsOwnIsNoDifference() {
+    void theDestinationsFormattingOfAValueIsNotADifference() {
         settings = settings(
                 OnShrink.DELAY,
                 Map.of("min.cleanable.dirty.ratio", "0.50", "cleanup.policy", "delete, compact"),
@@ -390,7 +390,7 @@ final class ConfigPlanTest {
     }
 
     @Test
-    void uncleanElectionAtTheSourceIsToldAndNotTakenOver() {
+    void uncleanElectionOnTheSourceIsReportedAndNotSynced() {
         source = Map.of("unclean.leader.election.enable", "true");
         ConfigPlan plan = carriedOut();
         assertThat(plan.change().isEmpty()).isTrue();

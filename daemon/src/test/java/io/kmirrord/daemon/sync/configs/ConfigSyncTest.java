@@ -109,7 +109,7 @@ final class ConfigSyncTest {
     }
 
     @Test
-    void bothTopicsFollowInOneRequestAndThenNothingIsWritten() {
+    void bothTopicsAreSyncedInOneRequestAndThenNothingIsWritten() {
         source.set("a", "segment.bytes", "1048576");
         source.set("b", "retention.ms", "700000000");
         source.set("b", "min.insync.replicas", "3");
@@ -126,7 +126,7 @@ final class ConfigSyncTest {
         assertThat(here.altered()).hasSize(1);
         source.set("b", "retention.ms", null);
         round();
-        // Less is kept without it than with it: it waits.
+        // Removing the config would reduce retention, so the removal is delayed.
         assertThat(here.own("b")).containsKey("retention.ms");
         source.set("a", "segment.bytes", null);
         round();
@@ -140,7 +140,7 @@ final class ConfigSyncTest {
     }
 
     @Test
-    void whatIsChangedIsRecordedBeforeItIsChanged() {
+    void aChangeIsRecordedBeforeItIsApplied() {
         source.set("a", "segment.bytes", "1048576");
         topic.refuse(new IllegalStateException("no state topic"));
         assertThatThrownBy(this::round).hasMessageContaining("no state topic");
@@ -177,7 +177,7 @@ final class ConfigSyncTest {
     }
 
     @Test
-    void aTopicThatIsStoppedOrReplacedBetweenLookAndChangeIsLeftAlone() {
+    void aTopicStoppedOrReplacedBetweenReadAndWriteIsNotChanged() {
         source.set("a", "segment.bytes", "1048576");
         source.set("b", "segment.bytes", "1048576");
         ids.put("b", new UUID(9, 9));
@@ -187,7 +187,7 @@ final class ConfigSyncTest {
     }
 
     @Test
-    void theNextOwnerKnowsWhatWasTakenOverAndSinceWhenSomethingWaits() {
+    void theNextCoordinatorKnowsTheSyncedConfigsAndTheStartOfEachDelay() {
         source.set("a", "segment.bytes", "1048576");
         source.set("a", "retention.ms", "1000");
         assertThat(reasons(round())).containsExactly("a retention.ms SHRINK_DELAYED");
@@ -202,7 +202,7 @@ final class ConfigSyncTest {
     }
 
     @Test
-    void anotherGenerationBeginsAnewAndWhatWasRecordedOfTheLastGoes() {
+    void aNewGenerationStartsOverAndThePreviousRecordIsDeleted() {
         source.set("a", "segment.bytes", "1048576");
         round();
         desired("a", A, GENERATION + 1, 0, Desired.MIRRORING);
@@ -216,7 +216,7 @@ final class ConfigSyncTest {
     }
 
     @Test
-    void oneValueThatIsRefusedKeepsNoOtherAwayAndIsNotTriedEachRound() {
+    void aRejectedValueBlocksNoOtherAndIsNotRetriedEveryRound() {
         source.set("a", "segment.bytes", "14");
         source.set("a", "retention.ms", "700000000");
         source.set("b", "flush.ms", "9");
@@ -235,7 +235,7 @@ final class ConfigSyncTest {
     }
 
     @Test
-    void missingPermissionsAreNamedAndTheRestGoesOn() {
+    void missingPermissionsAreNamedAndTheRestIsSynced() {
         source.set("b", "segment.bytes", "1048576");
         ConfigRefusal denied = new ConfigRefusal(ConfigRefusal.Kind.DENIED, "not authorized");
         source.refuse("a", denied);
@@ -260,7 +260,7 @@ final class ConfigSyncTest {
     }
 
     @Test
-    void whatTheSourcesBrokersSetAndWhatWouldBeLostWithoutItIsToldOnceAndNotWritten() {
+    void lowerDestinationDefaultsAreReportedOnceAndNotChanged() {
         source.inherit("retention.ms", "-1");
         source.inherit("max.message.bytes", "10485760");
         List<Skipped> skipped = round();
@@ -296,7 +296,7 @@ final class ConfigSyncTest {
     }
 
     @Test
-    void remoteStorageHereIsRecordedWhateverTheSourceSaysAndTakenBack() {
+    void remoteStorageOnTheDestinationIsRecordedAndClearedRegardlessOfTheSource() {
         topic.put(new RecordKey.Heartbeat(2), new RecordValue.Heartbeat(1, "old", "1.0", true, clock.get(), ""));
         source.fail(new IllegalStateException("no source"));
         here.set("a", "remote.storage.enable", "true");
@@ -313,7 +313,7 @@ final class ConfigSyncTest {
     }
 
     @Test
-    void aSourceThatIsSilentChangesNothingAndIsReportedUntilItSpeaks() {
+    void anUnresponsiveSourceChangesNothingAndIsReportedUntilItResponds() {
         source.set("a", "segment.bytes", "1048576");
         round();
         source.fail(new IllegalStateException("no answer"));

@@ -60,7 +60,7 @@ final class InheritedConfigTest {
         "segment.bytes, 2000, 1000, false",
         "min.insync.replicas, 2, 1, false",
     })
-    void whatIsKeptOrTakenLess(String key, String source, String destination, boolean less) {
+    void defaultsThatRetainOrAcceptLessAreReported(String key, String source, String destination, boolean less) {
         there.put(key, source);
         here.put(key, destination);
         assertThat(found())
@@ -79,7 +79,7 @@ final class InheritedConfigTest {
     }
 
     @Test
-    void whatIsExcludedIsMeantToDiffer() {
+    void anExcludedConfigIsIntendedToDiffer() {
         there.put("retention.ms", "-1");
         excludes = Set.of("retention.ms");
         assertThat(found()).isEmpty();

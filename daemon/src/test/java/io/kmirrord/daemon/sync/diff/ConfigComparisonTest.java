@@ -54,14 +54,14 @@ final class ConfigComparisonTest {
     }
 
     @Test
-    void theSameInAnotherSpellingIsNoDifference() {
+    void anEquivalentValueInAnotherFormatIsNotADifference() {
         source = Map.of("retention.ms", "1000", "cleanup.policy", "compact,delete");
         here = Map.of("retention.ms", " 1000", "cleanup.policy", "compact, delete");
         assertThat(differences()).isEmpty();
     }
 
     @Test
-    void whatTheNextRoundSetsRightNeedsALookUntilThen() {
+    void aDifferenceNeedsAttentionUntilTheNextRoundCorrectsIt() {
         source = Map.of("segment.bytes", "1048576");
         assertThat(only().name()).isEqualTo("a segment.bytes");
         assertThat(only().kind()).isEqualTo(Kind.ONLY_SOURCE);
@@ -79,7 +79,7 @@ final class ConfigComparisonTest {
     }
 
     @Test
-    void whatTheMirrorMeansToDifferIsMarked() {
+    void aDeclaredDifferenceIsMarkedAsIntended() {
         source = Map.of("flush.ms", "5", "min.insync.replicas", "2");
         here = Map.of("flush.ms", "9", "segment.bytes", "1048576");
         assertThat(differences())
@@ -99,7 +99,7 @@ final class ConfigComparisonTest {
     }
 
     @Test
-    void aShrinkThatWaitsIsIntendedAndAKeyThatIsNotKnownHereIsNot() {
+    void aDelayedShrinkIsIntendedAndAKeyUnknownToTheDestinationIsNot() {
         source = Map.of("retention.ms", "1000");
         here = Map.of("retention.ms", "9000");
         taken = here;
@@ -113,7 +113,7 @@ final class ConfigComparisonTest {
     }
 
     @Test
-    void whatBrokersSetIsOneDifferenceOfAllTopicsWithoutAValue() {
+    void aBrokerDefaultIsOneDifferenceForAllTopicsThatInheritIt() {
         Map<String, String> there = new HashMap<>(FakeConfigs.INHERITED);
         there.put("retention.ms", "-1");
         List<ConfigSituation> situations = new ArrayList<>();

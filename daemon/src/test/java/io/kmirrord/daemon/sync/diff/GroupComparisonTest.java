@@ -42,7 +42,7 @@ final class GroupComparisonTest {
     }
 
     @Test
-    void offsetsOfMirrorTopicsAloneAreComparedAndNotWhatGoesWithThem() {
+    void onlyOffsetsOfMirrorTopicsAreComparedWithoutEpochsAndMetadata() {
         source.put("g", Map.of(A0, new CommittedOffset(7, 3, "theirs")));
         here.put("g", at(7));
         assertThat(differences()).isEmpty();
@@ -51,7 +51,7 @@ final class GroupComparisonTest {
     }
 
     @Test
-    void aLagWithinTheSyncIsTheOrdinaryCourseAndAnyOtherIsNot() {
+    void aLagWithinTheSyncIntervalIsNormalAndAnyOtherIsNot() {
         source.put("g", at(50));
         here.put("g", at(40));
         assertThat(only().kind()).isEqualTo(Kind.DIFFERS);
@@ -84,7 +84,7 @@ final class GroupComparisonTest {
     }
 
     @Test
-    void aGroupThatIsAheadOrOnOneSideOnlyNeedsALook() {
+    void aGroupThatIsAheadOrOnOneSideOnlyNeedsAttention() {
         source.put("g", at(40));
         here.put("g", at(50));
         assertThat(only().note())
@@ -100,7 +100,7 @@ final class GroupComparisonTest {
     }
 
     @Test
-    void whatOneSideCouldNotTellIsNotComparedAndNamed() {
+    void groupsThatOneSideCouldNotDescribeAreNamedAndNotCompared() {
         GroupReading theirs = new GroupReading(
                 new GroupList(Map.of("g", GroupList.Kind.EMPTY, "h", GroupList.Kind.EMPTY), List.of(), List.of()),
                 new GroupOffsets(Map.of("h", at(1)), Map.of("g", "GroupAuthorizationException")));

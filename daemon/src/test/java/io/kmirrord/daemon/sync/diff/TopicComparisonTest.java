@@ -41,7 +41,7 @@ final class TopicComparisonTest {
     }
 
     @Test
-    void aTopicOfTheSourceThatIsNotHereIsNamedWithItsDesiredState() {
+    void aSourceTopicMissingOnTheDestinationIsNamedWithItsDesiredState() {
         source.put("a", new Topic(A, 3));
         assertThat(only().kind()).isEqualTo(Kind.ONLY_SOURCE);
         assertThat(only().source()).isEqualTo("3 partitions");
@@ -57,7 +57,7 @@ final class TopicComparisonTest {
     }
 
     @Test
-    void aMirrorTopicWhoseTopicIsGoneIsToldAndAStoppedOneIsNot() {
+    void aMirrorTopicWhoseSourceTopicIsDeletedIsReportedUnlessStopped() {
         here.put("a", new Topic(A, 1));
         desiredStates.put("a", Desired.MIRRORING);
         assertThat(only().kind()).isEqualTo(Kind.ONLY_DESTINATION);
@@ -70,7 +70,7 @@ final class TopicComparisonTest {
     }
 
     @Test
-    void idAndPartitionsAreComparedOfMirrorTopicsOnly() {
+    void idAndPartitionsAreComparedOnlyForMirrorTopics() {
         source.put("a", new Topic(A, 3));
         here.put("a", new Topic(A, 2));
         desiredStates.put("a", Desired.MIRRORING);

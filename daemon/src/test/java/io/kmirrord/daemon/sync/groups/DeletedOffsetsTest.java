@@ -136,7 +136,7 @@ final class DeletedOffsetsTest {
 
     @ParameterizedTest
     @EnumSource
-    void alsoIfNoCoordinatorSawTheUse(Use use) {
+    void offsetsAreKeptEvenIfNoCoordinatorSawTheGroupInUse(Use use) {
         coordinatorChanges(true);
         use.action.accept(site);
         site.source.delete("g");

@@ -20,7 +20,7 @@ final class GroupKindTest {
         return new GroupListing("g", type, "consumer", state);
     }
 
-    /** Members of a group that rebalances, or whose state is newer than our client, have a place too. */
+    /** Members of a group that rebalances, or whose state is newer than our client, have a position too. */
     @ParameterizedTest
     @EnumSource(GroupState.class)
     void allButEmptyAndDeadGroupsHaveMembers(GroupState state) {
@@ -38,7 +38,7 @@ final class GroupKindTest {
     }
 
     @Test
-    void anOldSourceTellsNeitherStateNorType() {
+    void anOldSourceReportsNeitherStateNorType() {
         GroupListing listed = listed(Optional.empty(), Optional.empty());
         assertThat(AdminGroups.kind(io.kmirrord.daemon.sync.groups.GroupType.CONSUMER, listed))
                 .isEqualTo(GroupList.Kind.EMPTY);

@@ -19,7 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Tests the records of rounds: cuts, and offsets that a group committed here. Everything is in memory. */
+/** Tests the records of rounds: truncations, and offsets that a group committed on the destination. Everything is in memory. */
 final class GroupProgressTest {
     private final GroupsFixture site = new GroupsFixture(Map.of());
     private final FakeCommits commits = site.commits();
@@ -39,7 +39,7 @@ final class GroupProgressTest {
 
     @Test
     @DisplayName("Stale group offsets: a coordinator that does not tell its groups keeps a cut open")
-    void aCutIsFollowedOnceAllCoordinatorsTold() {
+    void aTruncationIsFollowedOnceAllCoordinatorsHaveResponded() {
         site.source.commit("g", A0, at(50, 3));
         round();
         site.cut(A0, 7, 60);
@@ -54,7 +54,7 @@ final class GroupProgressTest {
     @Test
     @DisplayName(
             "Stale group offsets: a group that may never be read here lets no other go back, and no cut be followed again")
-    void aGroupThatMayNotBeReadHoldsUpNoOther() {
+    void aGroupThatMayNotBeReadBlocksNoOther() {
         site.source.commit("g", A0, at(50, 3));
         site.source.commit("secret", A0, at(50, 3));
         site.here.deny("secret");
@@ -78,7 +78,7 @@ final class GroupProgressTest {
 
     @Test
     @DisplayName("Stale group offsets: a group that could not be read at first sight may still go back when it is")
-    void aGroupThatWasUnreadableAtFirstSightGoesBackLater() {
+    void aGroupThatWasUnreadableAtFirstIsRewoundLater() {
         site.source.commit("late", A0, at(50, 3));
         site.source.commit("g", A0, at(50, 3));
         site.here.commit("late", A0, at(90, 1 << 20));
@@ -92,7 +92,7 @@ final class GroupProgressTest {
 
     @Test
     @DisplayName("Stale group offsets: so may one whose commit was refused, but not by members")
-    void aGroupThatWasDeniedAtFirstSightGoesBackLater() {
+    void aGroupThatWasDeniedAtFirstIsRewoundLater() {
         site.source.commit("g", A0, at(50, 3));
         site.here.commit("g", A0, at(90, 1 << 20));
         commits.deny(Set.of("g"));
@@ -115,7 +115,7 @@ final class GroupProgressTest {
     }
 
     @Test
-    void aGroupThatGotMembersBeforeItsCommitKeepsItsPlace() {
+    void aGroupThatGotMembersBeforeItsCommitKeepsItsOffsets() {
         site.source.commit("g", A0, at(50, 3));
         site.here.commit("g", A0, at(90, 1 << 20));
         commits.beforeCommit(() -> site.here.kind("g", GroupList.Kind.ACTIVE));
@@ -128,7 +128,7 @@ final class GroupProgressTest {
     @Test
     @DisplayName(
             "Stale group offsets: a cut stays open for groups that have members or were refused, and for them alone")
-    void aCutIsOwedByThoseThatCouldNotBeClamped() {
+    void aTruncationStaysPendingForGroupsThatCouldNotBeClamped() {
         site.source.commit("g", A0, at(50, 3));
         round();
         for (String group : List.of("used", "denied", "clamped", "below")) {
@@ -161,7 +161,7 @@ final class GroupProgressTest {
 
     @Test
     @DisplayName("Stale group offsets: a later cut below is owed as well, and a group that is deleted owes nothing")
-    void theLowestCutIsOwed() {
+    void theLowestTruncationStaysPending() {
         round();
         site.here.commit("used", A0, at(90, 3));
         site.here.commit("gone", A0, at(90, 3));
@@ -209,7 +209,7 @@ final class GroupProgressTest {
     }
 
     @Test
-    void theRecordNamesSoManyGroupsAndIfMoreHaveAPlaceOfTheirOwnNoneGoesBack() {
+    void noGroupIsRewoundIfMoreHaveTheirOwnOffsetsThanTheRecordCanName() {
         int groups = RecordValue.GroupSync.MOST_OWN_PLACES + 1;
         for (int number = 0; number < groups; number++) {
             site.source.commit("g" + number, A0, at(50, 3));
@@ -225,7 +225,7 @@ final class GroupProgressTest {
 
     @Test
     @DisplayName("Stale group offsets: a cut that more groups owe than a record names stays open for all")
-    void aCutThatTooManyOweStaysOpen() {
+    void aTruncationPendingForTooManyGroupsStaysOpen() {
         round();
         for (int number = 0; number <= 1_000; number++) {
             site.here.commit("g" + number, A0, at(90, 3));
@@ -243,7 +243,7 @@ final class GroupProgressTest {
     }
 
     @Test
-    void whatIsNewAtTheSourceDoesNotSetBackWhatThisHolderSawWithoutIt() {
+    void aNewSourceOffsetDoesNotRewindAGroupThatThisHolderSawWithoutIt() {
         site.source.commit("g", A0, at(50, 3));
         site.here.commit("new", A0, at(80, 3));
         round();

@@ -54,7 +54,7 @@ final class GroupSyncTest {
     }
 
     @Test
-    void offsetsLieWithinTheLogAndAreTheSourcesOwnWhereTheyDo() {
+    void offsetsAreClampedToTheLogAndOtherwiseEqualTheSources() {
         site.source.commit("g", A0, new CommittedOffset(50, 3, "note"));
         site.source.commit("low", A0, at(2, 1));
         site.source.commit("high", A0, at(101, 4));
@@ -84,7 +84,7 @@ final class GroupSyncTest {
     }
 
     @Test
-    void groupsOfAnotherTopicThatHasTheNameByNowAreNotMoved() {
+    void groupsOfARecreatedTopicWithTheSameNameAreNotMoved() {
         site.source.commit("g", A0, at(50, 3));
         site.ids.put("a", new UUID(9, 9));
         round();
@@ -117,7 +117,7 @@ final class GroupSyncTest {
     }
 
     @Test
-    void groupsInUseAndTopicsThatAreNotMirroredAreLeftAloneAndTold() {
+    void groupsInUseAndUnmirroredTopicsAreSkippedAndReported() {
         site.here.kind("used", GroupList.Kind.ACTIVE);
         site.here.kind("shared", GroupList.Kind.OTHER);
         site.source.commit("used", A0, at(50, 3));
@@ -154,7 +154,7 @@ final class GroupSyncTest {
     }
 
     @Test
-    void groupsBeforeTheBeginningOfACopyThatBeganLaterAreMovedToIt() {
+    void groupsBelowAChosenStartOffsetAreMovedToIt() {
         site.topic.put(
                 new RecordKey.MirrorTopic(MIRROR, "a", 7, 1, "later"),
                 new RecordValue.MirrorTopic(
@@ -167,7 +167,7 @@ final class GroupSyncTest {
     }
 
     @Test
-    void aGroupThatIsAheadHereGoesBackOnlyWhereTheSourceDoes() {
+    void aGroupAheadOnTheDestinationIsRewoundOnlyIfRewoundOnTheSource() {
         site.source.commit("g", A0, at(50, 3));
         round();
         site.here.commit("g", A0, at(80, 3));
@@ -181,7 +181,7 @@ final class GroupSyncTest {
     @Test
     @DisplayName(
             "Stale group offsets: the first round of a generation takes groups back, whoever coordinates the mirror then")
-    void theFirstRoundOfAGenerationTakesGroupsBack() {
+    void theFirstRoundOfAGenerationRewindsGroups() {
         site.source.commit("g", A0, at(50, 3));
         round();
         site.here.commit("g", A0, at(90, 1 << 20));
@@ -201,7 +201,7 @@ final class GroupSyncTest {
 
     @Test
     @DisplayName("Stale group offsets: a cut is followed once, by groups that the source does not have, too")
-    void aCutIsFollowedOnce() {
+    void aTruncationIsFollowedOnce() {
         site.source.commit("g", A0, at(50, 3));
         round();
         site.here.commit("only-here", A0, at(90, 3));
@@ -217,7 +217,7 @@ final class GroupSyncTest {
 
     @Test
     @DisplayName("Stale group offsets: a cut counts as followed only once every coordinator was heard")
-    void aCutThatCouldNotBeFollowedWholeIsFollowedLater() {
+    void aPartiallyFollowedTruncationIsCompletedLater() {
         site.source.commit("g", A0, at(50, 3));
         round();
         site.here.commit("only-here", A0, at(90, 3));
@@ -231,7 +231,7 @@ final class GroupSyncTest {
 
     @Test
     @DisplayName("Stale group offsets: what was decided before a stop took the id over is refused, and decided anew")
-    void aDecisionFromBeforeAStopIsRefused() {
+    void aDecisionFromBeforeAStopIsRejected() {
         site.source.commit("g", A0, at(50, 3));
         round();
         site.source.commit("g", A0, at(70, 3));
@@ -270,7 +270,7 @@ final class GroupSyncTest {
         site.generation(8);
         round();
         assertThat(commits.begun()).isEqualTo(1);
-        // Twice: what was read before the id was taken decides nothing.
+        // Twice, because data read before the id was taken is not used for decisions.
         assertThat(site.here.rangesAsked()).isEqualTo(2);
     }
 
@@ -290,7 +290,7 @@ final class GroupSyncTest {
 
     @Test
     @DisplayName("I5: an offset that only the source's log still has is raised, once")
-    void i5WhatRetentionHerePassedIsRaised() {
+    void i5OffsetsPassedByTheDestinationsRetentionAreRaised() {
         site.source.commit("g", A0, at(20, 3));
         round();
         site.here.log(A0, 50, 100);
@@ -304,7 +304,7 @@ final class GroupSyncTest {
     }
 
     @Test
-    void noGroupIsMovedForwardOverABeginningThatTheCopyLost() {
+    void noGroupIsMovedPastRecordsThatTheMirrorPartitionLostAtItsStart() {
         site.source.commit("g", A0, at(20, 3));
         site.source.commit("expired", A0, at(12, 3));
         round();
@@ -316,7 +316,7 @@ final class GroupSyncTest {
     }
 
     @Test
-    void aLogThatCannotBeSeenIsToldOncePerPartitionAndItsGroupsWait() {
+    void anUnreadableLogIsReportedOncePerPartitionAndItsGroupsWait() {
         site.source.commit("g", A0, at(50, 3));
         site.source.commit("h", A0, at(60, 3));
         site.source.commit("g", A1, at(0, 3));
@@ -338,7 +338,7 @@ final class GroupSyncTest {
     }
 
     @Test
-    void eachTypeOfGroupsIsRememberedAndReportedForItself() {
+    void eachGroupTypeIsRecordedAndReportedSeparately() {
         site.source.commit("g", A0, at(50, 3));
         site.here.kind("other", GroupList.Kind.OTHER);
         site.source.commit("other", A0, at(60, 3));
@@ -355,7 +355,7 @@ final class GroupSyncTest {
     }
 
     @Test
-    void aSourceThatDoesNotAnswerIsNoReasonToTouchAnything() {
+    void anUnresponsiveSourceChangesNothing() {
         site.source.log(A0, 0, 130);
         site.source.commit("ahead", A0, at(130, 3));
         round();
@@ -374,7 +374,7 @@ final class GroupSyncTest {
     }
 
     @Test
-    void offsetsAreCommittedAgainBeforeTheyExpireAlsoWhileTheSourceIsSilent() {
+    void offsetsAreRecommittedBeforeTheyExpireEvenIfTheSourceIsUnreachable() {
         CommittedOffset noted = new CommittedOffset(50, 3, "note");
         site.source.commit("g", A0, noted);
         site.source.commit("gone", A0, at(60, 3));
@@ -420,7 +420,7 @@ final class GroupSyncTest {
     }
 
     @Test
-    void anEndClosesTheHolder() {
+    void closingTheSyncClosesTheHolder() {
         sync.close();
         assertThat(commits.isClosed()).isTrue();
     }

@@ -28,7 +28,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.TopicPartition;
 
-/** A mirror of topic {@code a} with a partition from 10 to 100 and an empty one, its groups on both sides, and who may commit. */
+/**
+ * A mirror of topic {@code a} with a partition from 10 to 100 and an empty one, its groups on both sides, and the holder of the
+ * transactional id.
+ */
 final class GroupsFixture {
     static final String MIRROR = "m";
     static final UUID A = new UUID(1, 1);
@@ -38,7 +41,7 @@ final class GroupsFixture {
     final FakeStateTopic topic = new FakeStateTopic();
     final FakeGroups source = new FakeGroups();
     final FakeGroups here = new FakeGroups();
-    /** Of the topics here. */
+    /** The ids of the destination's topics. */
     final Map<String, UUID> ids = new HashMap<>(Map.of("a", A));
 
     final AtomicLong nowMs = new AtomicLong(1_000);
@@ -55,7 +58,7 @@ final class GroupsFixture {
         here.log(A1, 0, 0);
     }
 
-    /** Begins a generation in which both partitions are MIRRORING. */
+    /** Starts a generation in which both partitions are MIRRORING. */
     void generation(long generation) {
         topic.put(
                 new RecordKey.MirrorTopic(MIRROR, "a", generation, 0, "op"),
@@ -64,7 +67,7 @@ final class GroupsFixture {
         state(A1, generation, StateName.MIRRORING);
     }
 
-    /** Of one leadership; to be called with states further on only. */
+    /** Records a state under a single leadership; each call must pass a later state. */
     void state(TopicPartition partition, long generation, StateName state) {
         StateRecord record = RecordedStates.of(MIRROR, "a", A, partition.partition(), generation, state, null);
         topic.put(record.key(), record.value());
@@ -99,7 +102,7 @@ final class GroupsFixture {
                         0));
     }
 
-    /** Returns what follows groups. */
+    /** Returns a group sync. */
     GroupSync sync(GroupCommits holder, GroupType type, int node) {
         return new GroupSync(new GroupSync.Parts(
                 new MirrorState(topic, topic, MIRROR, node, nowMs::get),

@@ -78,7 +78,7 @@ final class StopSettlingTest {
     }
 
     @Test
-    void whoeverSyncedIsFencedAndNothingIsWrittenWhereNothingIsAbove() {
+    void theSyncIsFencedAndNothingIsWrittenIfNoOffsetIsAboveTheLog() {
         site.here.commit("g", A0, at(100, 3));
         done(settling(Duration.ofSeconds(10)).settle(MIRROR, A0));
         assertThat(fenced).hasValue(1);
@@ -87,7 +87,7 @@ final class StopSettlingTest {
 
     @Test
     @DisplayName("Stale group offsets: offsets above the log, or above a cut that no round followed, are brought back")
-    void offsetsAreBroughtBackIntoTheLog() {
+    void offsetsAreClampedToTheLog() {
         site.here.commit("g", A0, at(120, 3));
         site.here.commit("g", A1, at(30, 3));
         site.here.commit("used", A0, at(120, 3));
@@ -113,7 +113,7 @@ final class StopSettlingTest {
 
     @Test
     @DisplayName("Stale group offsets: a group that owes a cut is clamped to it, unless it has committed since")
-    void owedCutsAreFollowed() {
+    void pendingTruncationsAreFollowed() {
         site.here.commit("owes", A1, at(30, 3));
         site.here.commit("other", A1, at(30, 3));
         site.topic.put(
@@ -134,7 +134,7 @@ final class StopSettlingTest {
     @Test
     @DisplayName(
             "Stale group offsets: a group or a log that cannot be read for a moment is waited for, and the others do not wait")
-    void whatCannotBeReadIsTriedAgain() {
+    void aFailedReadIsRetried() {
         site.here.commit("late", A0, at(120, 3));
         site.here.commit("g", A0, at(120, 3));
         site.here.commit("g", A1, at(120, 3));
@@ -161,7 +161,7 @@ final class StopSettlingTest {
     }
 
     @Test
-    void aGroupThatCannotBeCommittedKeepsNoOtherOutsideOfTheLog() {
+    void aGroupThatCannotBeCommittedDoesNotPreventClampingOthers() {
         site.here.commit("odd", A0, at(120, 3));
         site.here.commit("g", A0, at(120, 3));
         unfit = Set.of("odd");
@@ -171,7 +171,7 @@ final class StopSettlingTest {
     }
 
     @Test
-    void partitionsThatComeWhileOnesAreSettledAreSettledTogether() {
+    void partitionsThatArriveDuringAPassAreSettledTogether() {
         fencing = new CompletableFuture<>();
         StopSettling settling = settling(Duration.ofSeconds(10));
         CompletableFuture<Void> first = settling.settle(MIRROR, A0);
@@ -186,7 +186,7 @@ final class StopSettlingTest {
     }
 
     @Test
-    void aStopDoesNotWaitForEverForCoordinatorsThatAreDown() {
+    void aStopDoesNotWaitIndefinitelyForCoordinatorsThatAreDown() {
         fencing = new CompletableFuture<>();
         StopSettling settling = settling(Duration.ofMillis(50));
         done(settling.settle(MIRROR, A0));
@@ -197,13 +197,13 @@ final class StopSettlingTest {
     }
 
     @Test
-    void aMirrorThatIsGoneSettlesNothing() {
+    void aDeletedMirrorSettlesNothing() {
         done(settling(Duration.ofSeconds(10)).settle("gone", A0));
         assertThat(holders).isEmpty();
     }
 
     @Test
-    void earlierCutsDoNotMoveTheOffsetsOfAConsistentFailover() {
+    void earlierTruncationsDoNotMoveTheOffsetsOfAConsistentFailover() {
         site.here.commit("g", A1, at(30, -1));
         site.here.commit("owes", A1, at(30, -1));
         site.cut(A1, 7, 20);
@@ -224,7 +224,7 @@ final class StopSettlingTest {
     }
 
     @Test
-    void partitionsThatComeBeforeTheFirstPassJoinIt() {
+    void partitionsThatArriveBeforeTheFirstPassJoinIt() {
         List<Runnable> delayed = new ArrayList<>();
         StopSettling settling = settling(Duration.ofSeconds(10), delayed::add);
         CompletableFuture<Void> both =

@@ -41,7 +41,7 @@ class TruncatedReadersTest {
     }
 
     @Test
-    void saysWhyItMayHaveMissedGroups() {
+    void reportsWhyItMayHaveMissedGroups() {
         groups.commit("secret", A0, at(101, 1));
         groups.deny("secret");
         groups.problem("no leader");

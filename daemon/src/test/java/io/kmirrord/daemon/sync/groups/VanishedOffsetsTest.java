@@ -83,7 +83,7 @@ final class VanishedOffsetsTest {
     }
 
     @Test
-    void keepRecommitsThemBeforeTheyExpireAndApplyRemovesThem() {
+    void keepRecommitsVanishedOffsetsBeforeTheyExpireAndApplyRemovesThem() {
         onShrink(2, "keep");
         GROUPS.forEach(site.source::delete);
         vanished();
@@ -160,7 +160,7 @@ final class VanishedOffsetsTest {
 
     @ParameterizedTest
     @EnumSource
-    void theyAreReportedUntilTheTopicStops(GroupType type) {
+    void vanishedOffsetsAreReportedUntilTheTopicStops(GroupType type) {
         site.sync(commits, type, 1).rounds().now();
         GROUPS.forEach(site.source::delete);
         sync = site.sync(site.commits(), type, 2);
@@ -177,7 +177,7 @@ final class VanishedOffsetsTest {
     }
 
     @Test
-    void deletingThemOnTheDestinationEndsTheReport() {
+    void deletingVanishedOffsetsOnTheDestinationEndsTheReport() {
         GROUPS.forEach(site.source::delete);
         vanished();
         site.here.delete("a");
