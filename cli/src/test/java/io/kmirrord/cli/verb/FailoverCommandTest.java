@@ -132,7 +132,7 @@ final class FailoverCommandTest {
     }
 
     @Test
-    @DisplayName("Degraded destination: what has a leader is stopped, and the rest is listed")
+    @DisplayName("Degraded destination: partitions with a leader are stopped, and the others are listed")
     void stopsThePartitionsThatHaveALeader() {
         cluster.topics.put("orders", Samples.facts("orders", 1, -1));
         stopsWhatHasAState();

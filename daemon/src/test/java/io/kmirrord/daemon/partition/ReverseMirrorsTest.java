@@ -78,7 +78,7 @@ final class ReverseMirrorsTest {
 
     @Test
     @DisplayName(
-            "Diverged log end: of several mirrors that stopped, the last one knows what is common, not the first of the alphabet")
+            "Diverged log end: of several mirrors that stopped, the latest determines the common prefix, whatever their names")
     void theLastStopCounts() {
         mirror("a-first", US, Desired.STOPPED, 2);
         state("a-first", 2, StateName.STOPPED, stop(4, 100));

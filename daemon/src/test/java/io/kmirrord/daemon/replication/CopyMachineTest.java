@@ -154,7 +154,7 @@ final class CopyMachineTest {
     }
 
     @Test
-    @DisplayName("Diverged log end: the end offset of a lower epoch is no common tail")
+    @DisplayName("Diverged log end: the end offset of a lower epoch is not a common tail")
     void epochAndEndOffsetMustBothMatch() {
         reportSource(SOURCE);
         begun(0, 100, 100, 4);
@@ -268,7 +268,7 @@ final class CopyMachineTest {
     }
 
     @Test
-    @DisplayName("Source data loss: a source that ends below the copy fails the partition and nothing is touched")
+    @DisplayName("Source data loss: a source that ends below the mirror partition fails it, and nothing is changed")
     void dataLossOnTheSourceIsNotReplicated() {
         mirroring();
         play(new CopyEvent.SourceFailed(attempt(), Errors.OFFSET_OUT_OF_RANGE, "x"));
@@ -288,7 +288,7 @@ final class CopyMachineTest {
 
     @Test
     @DisplayName(
-            "Source data loss: a source that was emptied, and maybe written to again, has lost data: no election does that")
+            "Source data loss: a source that was emptied, and possibly written to again, has lost data, because no election empties a log")
     void aSourceWithNoneOfTheReplicatedRecordsHasLostItsData() {
         reportSource(SOURCE);
         begun(20, 100, 100, 4);
@@ -315,7 +315,7 @@ final class CopyMachineTest {
     }
 
     @Test
-    @DisplayName("Two writers: a dead token begins again at what the leader has, with a back-off when that repeats")
+    @DisplayName("Two writers: an expired token restarts at the leader's log end, with a backoff if that repeats")
     void twoDaemonsDoNotInvalidateEachOthersTokenIndefinitely() {
         mirroring();
         fetched(149, 5, 10);

@@ -106,7 +106,7 @@ class ByHandIT {
 
     @Test
     @DisplayName(
-            "Manual changes: a mirror topic that is deleted here is reported, not created again, and copied anew by stop and start")
+            "Manual changes: a mirror topic that is deleted on the destination is reported, not recreated, and replicated again by stop and start")
     void aTopicIsDeleted() throws Exception {
         mirrored("deleted");
         admin.deleteTopics(List.of("deleted")).all().get();
@@ -124,7 +124,7 @@ class ByHandIT {
 
     @Test
     @DisplayName(
-            "Manual changes: a topic made here under the name of one that was deleted is its clients', and reported")
+            "Manual changes: a new destination topic with the name of a deleted one is left to its clients, and reported")
     void anotherTopicHasItsName() throws Exception {
         mirrored("replaced");
         admin.deleteTopics(List.of("replaced")).all().get();
@@ -143,7 +143,7 @@ class ByHandIT {
 
     @Test
     @DisplayName(
-            "Manual changes: partitions added here are fenced and FAILED until the source has them, then copied; and the others go on")
+            "Manual changes: partitions added on the destination are fenced and FAILED until the source has them; the others continue")
     void partitionsAreAdded() throws Exception {
         TopicPartition first = mirrored("widened");
         widen(admin, "widened");

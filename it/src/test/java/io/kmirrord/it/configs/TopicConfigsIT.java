@@ -152,7 +152,7 @@ class TopicConfigsIT {
 
     @Test
     @DisplayName(
-            "Source data loss: what lets the copy keep less waits, is reported, and is not applied once it is taken back")
+            "Source data loss: a change that lowers the mirror's retention waits, is reported, and is dropped if it is reverted")
     void aRetentionReductionIsDelayed() {
         mirrored("shrinks", Map.of("retention.ms", DAY));
         mirrored("mistaken", Map.of("cleanup.policy", "compact"));

@@ -146,13 +146,13 @@ class ElectionsBeforeFailbackIT {
 
     @Test
     @DisplayName(
-            "Replica that missed a cut: a replica that was away during the cut heals by its epochs alone, and nobody reads old records of it")
+            "Replica that missed a truncation: a replica that was absent during the truncation recovers by its epochs, and no client reads its old records")
     void aFollowerThatWasOfflineDuringTheTruncation() throws Exception {
         awayDuringTheCut("follower-away", false);
     }
 
     @Test
-    @DisplayName("Replica that missed a cut: so does the former leader")
+    @DisplayName("Replica that missed a truncation: the former leader recovers too")
     void aLeaderThatWasOfflineDuringTheTruncation() throws Exception {
         awayDuringTheCut("leader-away", true);
     }

@@ -73,7 +73,7 @@ class FailbackIT {
 
     @Test
     @DisplayName(
-            "Full copy after a drill: a drill costs its tail: what was written here meanwhile, and what the source wrote")
+            "After a drill, only the records that either cluster wrote during it are truncated or replicated")
     void aDrill() throws Exception {
         Pair.Way way = pair.forth();
         Records.create(way.source(), "drill", PARTITIONS, 3);
@@ -90,7 +90,7 @@ class FailbackIT {
 
     @Test
     @DisplayName(
-            "an offset that a group committed with an epoch of the source is good after failover, failback and restarts")
+            "an offset that a group committed with an epoch of the source is valid after failover, failback and restarts")
     void epochsCommittedOnTheSourceStayValid() throws Exception {
         Records.create(pair.forth().source(), "read", 1, 3);
         TopicPartition partition = new TopicPartition("read", 0);
@@ -118,7 +118,7 @@ class FailbackIT {
 
     @Test
     @DisplayName(
-            "Stale group offsets: after a cut no group is beyond it, and none skips what was written here after the next stop")
+            "Stale group offsets: no group is beyond a truncation, and none skips records written after the next stop")
     void groupsAreClampedToTheTruncationOffset() throws Exception {
         TopicPartition partition = new TopicPartition("grouped", 0);
         Records.create(pair.forth().source(), "grouped", 1, 3);

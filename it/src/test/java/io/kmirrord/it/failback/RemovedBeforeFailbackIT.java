@@ -229,7 +229,7 @@ class RemovedBeforeFailbackIT {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     @DisplayName(
-            "Cut after compaction: keys that a cleaner removed below the cut come back, by a full copy that needs consent")
+            "Truncation after compaction: cleaned keys are restored by a confirmed replication from scratch")
     void aCleanerPassedTheTruncationOffset(int replicas) throws Exception {
         TopicPartition partition = compacted("cleaned-" + replicas, replicas, Map.of());
         int end = KEYS + writeTailOfA(partition);
@@ -253,7 +253,7 @@ class RemovedBeforeFailbackIT {
     }
 
     @Test
-    @DisplayName("Cut after compaction: where no cleaner passed the cut, a compacted topic costs the difference")
+    @DisplayName("Truncation after compaction: if no cleaner passed the truncation offset, only the difference is replicated")
     void noCleanerPassedTheTruncationOffset() throws Exception {
         TopicPartition partition = compacted("uncleaned", 1, NOT_CLEANED);
         writeTailOfA(partition);

@@ -78,7 +78,7 @@ class DeadDaemonIT {
     }
 
     @Test
-    @DisplayName("Dead daemon: all daemons but one are dead, that of the active controller too")
+    @DisplayName("Dead daemon: all daemons but one are dead, including that of the active controller")
     void allDaemonsButOneAreDead() {
         mirror("lonely");
         int controller = controller();

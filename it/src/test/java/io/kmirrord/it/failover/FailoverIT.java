@@ -58,7 +58,7 @@ class FailoverIT {
     }
 
     @Test
-    @DisplayName("Dead daemon: a daemon is dead for good, and its broker leads after the stop")
+    @DisplayName("Dead daemon: a daemon is permanently dead, and its broker leads after the stop")
     void aDaemonIsPermanentlyDead() throws Exception {
         TopicPartition first = new TopicPartition("orphan", 0);
         try (MirroredLoad load = scene.load("orphan", FEW)) {
@@ -135,7 +135,7 @@ class FailoverIT {
     }
 
     @Test
-    @DisplayName("Degraded destination: two of three brokers are dead, and a daemon died amid a transaction")
+    @DisplayName("Degraded destination: two of three brokers are dead, and a daemon died during a transaction")
     @Tag("invariant")
     void twoOfThreeBrokersAreDead() throws Exception {
         try (MirroredLoad load = scene.load("degraded", FEW)) {
@@ -189,7 +189,7 @@ class FailoverIT {
     }
 
     @Test
-    @DisplayName("leaders move, replicas are rebuilt from nothing and moved to another disk, every broker is killed")
+    @DisplayName("leaders move, replicas are rebuilt from scratch and moved to another disk, every broker is killed")
     void aStoppedTopicStaysUsableThroughLaterEvents() throws Exception {
         try (MirroredLoad load = scene.load("after", FEW)) {
             load.killSource();

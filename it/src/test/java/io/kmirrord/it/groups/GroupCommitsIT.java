@@ -87,7 +87,7 @@ class GroupCommitsIT {
     }
 
     @Test
-    @DisplayName("Stale group offsets: a holder that was fenced commits nothing any more, whoever fenced it")
+    @DisplayName("Stale group offsets: a fenced producer commits nothing more, whichever daemon fenced it")
     void aFencedHolderCommitsNothing() throws Exception {
         ProducerCommits sleeper = commits("fenced");
         sleeper.begin().join();

@@ -112,7 +112,7 @@ class GroupOffsetsIT {
     }
 
     @Test
-    @DisplayName("more groups than Kafka's client asks an old source for in its time are all synced")
+    @DisplayName("all groups of an old source are synced, even if Kafka's client cannot fetch them within its timeout")
     void manyGroupsOfTheOldestSource() {
         KafkaVersion version = Versions.OLD_SOURCES.get(Versions.OLD_SOURCES.size() - 1);
         KafkaCluster source =
@@ -362,7 +362,7 @@ class GroupOffsetsIT {
     /** Runs last: the coordinators move back some time after it, possibly to a daemon that the next test has suspended. */
     @Test
     @Order(Integer.MAX_VALUE)
-    @DisplayName("Stale group offsets: a daemon that slept while its topics were stopped moves no group when it wakes")
+    @DisplayName("Stale group offsets: a daemon that was suspended while its topics were stopped moves no group when it resumes")
     void aDaemonThatWasSuspendedMovesNoGroup() {
         TopicPartition partition = first("asleep");
         TopicPartition other = first("awake");
@@ -392,7 +392,7 @@ class GroupOffsetsIT {
     }
 
     @Test
-    @DisplayName("Early promotion: a promotion ends once nobody writes any more, and until then names who does")
+    @DisplayName("Early promotion: a promotion completes once writes have ended, and until then names the producers")
     void aPromotion() {
         TopicPartition partition = first("promoted");
         mirrored("promoted");

@@ -132,7 +132,7 @@ class DesiredStatesIT {
 
     @Test
     @DisplayName(
-            "Producer id collision: once a mirror started, no broker gives ids that its batches may carry, blocks from before included")
+            "Producer id collision: once a mirror started, no broker assigns ids that its batches may have, even from earlier blocks")
     void everyBrokerAssignsProducerIdsFromTheClustersOwnRange() throws Exception {
         long firstSlotEnds = 1L << ProducerIdRange.SLOT_BITS;
         assertThat(firstProducerIds.values())
@@ -209,7 +209,7 @@ class DesiredStatesIT {
     }
 
     @Test
-    @DisplayName("Dead daemon: a broker whose daemon is dead leads nothing that is mirrored, and somebody says so")
+    @DisplayName("Dead daemon: a broker whose daemon is dead leads no mirror partition, and is reported")
     void aDeadDaemonLosesItsLeaderships() throws Exception {
         mirror("orphaned", 3);
         TopicPartition first = new TopicPartition("orphaned", 0);

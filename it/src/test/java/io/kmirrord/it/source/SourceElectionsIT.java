@@ -237,7 +237,7 @@ class SourceElectionsIT {
 
     @Test
     @DisplayName(
-            "Replica that missed a cut: a replica of the destination that is away is not awaited, and heals whether epochs rise or fall")
+            "Replica that missed a truncation: an absent replica is not awaited, and recovers whether epochs rise or fall")
     void aReplicaThatIsOffline() throws Exception {
         try (Story story = new Story(follower, "replica-away")) {
             KafkaNode away = elections.lag(story.partition);

@@ -102,7 +102,7 @@ final class ProducerIdRangeTest {
     }
 
     @Test
-    @DisplayName("Producer id collision: two clusters of one slot part, whichever is the destination first")
+    @DisplayName("Producer id collision: two clusters in one slot are separated, whichever is the destination first")
     void aTieIsBrokenTheSameWayFromBothSides() {
         Tie tie = tie();
         ProducerIdRange lower = ProducerIdRange.of(tie.lower(), tie.higher());

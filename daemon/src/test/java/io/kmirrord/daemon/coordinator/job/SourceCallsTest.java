@@ -51,7 +51,7 @@ final class SourceCallsTest {
     }
 
     @Test
-    @DisplayName("Wrong source cluster: another cluster under the same address is refused by both names, and not kept")
+    @DisplayName("Wrong source cluster: another cluster under the same address is rejected with both cluster ids, and not cached")
     void anotherClusterIsRejected() {
         mirror("source");
         admin.clusterId("another");

@@ -112,7 +112,7 @@ final class DiscoveryPlanTest {
 
     @Test
     @DisplayName(
-            "Manual changes: a topic that lived and was deleted at the destination is reported and never created again")
+            "Manual changes: a topic that was deleted on the destination is reported and never recreated")
     void aDeletedMirrorTopicIsNeverRecreated() {
         destination.delete("a");
         DiscoveryPlan before = plan();

@@ -254,7 +254,7 @@ final class DiscoveryTest {
 
     @Test
     @DisplayName(
-            "a topic that was deleted at the source is kept; with on.source.delete=stop it is stopped, and stays so")
+            "a topic that was deleted on the source is kept; with on.source.delete=stop it stays stopped")
     void aDeletedSourceTopicIsStoppedOnlyIfConfigured() {
         site.source.delete("a");
         for (int partition : List.of(0, 1)) {

@@ -90,7 +90,7 @@ final class OwnerCheckTest {
     }
 
     @Test
-    @DisplayName("Dead daemon: a partition that is to be stopped needs an actor until it is")
+    @DisplayName("Dead daemon: a partition that is to be stopped needs an actor until it has stopped")
     void aStopNeedsAnActor() {
         mirrored();
         states.desired("m", "a", A, 4, 1, Desired.STOPPED);

@@ -186,7 +186,7 @@ final class ConfigPlanTest {
 
     @Test
     @DisplayName(
-            "Source data loss: less retention waits until the source has held it for the delay, also over a change of owner")
+            "Source data loss: a lower retention waits until the source has kept it for the delay, also across coordinators")
     void aShrinkIsDelayed() {
         source = Map.of("retention.ms", "1000");
         here = Map.of("retention.ms", "604800000");

@@ -38,7 +38,7 @@ final class GroupProgressTest {
     }
 
     @Test
-    @DisplayName("Stale group offsets: a coordinator that does not tell its groups keeps a cut open")
+    @DisplayName("Stale group offsets: a coordinator that does not list its groups keeps a truncation pending")
     void aTruncationIsFollowedOnceAllCoordinatorsHaveResponded() {
         site.source.commit("g", A0, at(50, 3));
         round();
@@ -53,7 +53,7 @@ final class GroupProgressTest {
 
     @Test
     @DisplayName(
-            "Stale group offsets: a group that may never be read here lets no other go back, and no cut be followed again")
+            "Stale group offsets: a permanently unreadable group rewinds no other group, and repeats no truncation")
     void aGroupThatMayNotBeReadBlocksNoOther() {
         site.source.commit("g", A0, at(50, 3));
         site.source.commit("secret", A0, at(50, 3));
@@ -77,7 +77,7 @@ final class GroupProgressTest {
     }
 
     @Test
-    @DisplayName("Stale group offsets: a group that could not be read at first sight may still go back when it is")
+    @DisplayName("Stale group offsets: a group that was unreadable at first can still be rewound later")
     void aGroupThatWasUnreadableAtFirstIsRewoundLater() {
         site.source.commit("late", A0, at(50, 3));
         site.source.commit("g", A0, at(50, 3));
@@ -91,7 +91,7 @@ final class GroupProgressTest {
     }
 
     @Test
-    @DisplayName("Stale group offsets: so may one whose commit was refused, but not by members")
+    @DisplayName("Stale group offsets: a group can be rewound after a rejected commit, unless its members caused the rejection")
     void aGroupThatWasDeniedAtFirstIsRewoundLater() {
         site.source.commit("g", A0, at(50, 3));
         site.here.commit("g", A0, at(90, 1 << 20));
@@ -127,7 +127,7 @@ final class GroupProgressTest {
 
     @Test
     @DisplayName(
-            "Stale group offsets: a cut stays open for groups that have members or were refused, and for them alone")
+            "Stale group offsets: a truncation stays pending only for groups that have members or were rejected")
     void aTruncationStaysPendingForGroupsThatCouldNotBeClamped() {
         site.source.commit("g", A0, at(50, 3));
         round();
@@ -160,7 +160,7 @@ final class GroupProgressTest {
     }
 
     @Test
-    @DisplayName("Stale group offsets: a later cut below is owed as well, and a group that is deleted owes nothing")
+    @DisplayName("Stale group offsets: a later, lower truncation is pending too, but not for a deleted group")
     void theLowestTruncationStaysPending() {
         round();
         site.here.commit("used", A0, at(90, 3));
@@ -178,7 +178,7 @@ final class GroupProgressTest {
 
     @Test
     @DisplayName(
-            "a reset at the source while the coordinator changes is followed, but for groups with an offset of their own here")
+            "a reset on the source during a coordinator change is synced, except for groups that committed on the destination")
     void aResetWhileTheCoordinatorChangesIsFollowed() {
         for (String group : List.of("reset", "ahead", "used")) {
             site.source.commit(group, A0, at(50, 3));
@@ -224,7 +224,7 @@ final class GroupProgressTest {
     }
 
     @Test
-    @DisplayName("Stale group offsets: a cut that more groups owe than a record names stays open for all")
+    @DisplayName("Stale group offsets: a truncation stays pending for all groups if a record cannot name the affected ones")
     void aTruncationPendingForTooManyGroupsStaysOpen() {
         round();
         for (int number = 0; number <= 1_000; number++) {

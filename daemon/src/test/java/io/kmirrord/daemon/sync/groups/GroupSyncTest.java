@@ -180,7 +180,7 @@ final class GroupSyncTest {
 
     @Test
     @DisplayName(
-            "Stale group offsets: the first round of a generation takes groups back, whoever coordinates the mirror then")
+            "Stale group offsets: the first round of a generation rewinds groups, on any coordinator")
     void theFirstRoundOfAGenerationRewindsGroups() {
         site.source.commit("g", A0, at(50, 3));
         round();
@@ -200,7 +200,7 @@ final class GroupSyncTest {
     }
 
     @Test
-    @DisplayName("Stale group offsets: a cut is followed once, by groups that the source does not have, too")
+    @DisplayName("Stale group offsets: a truncation is applied once, also to groups that the source lacks")
     void aTruncationIsFollowedOnce() {
         site.source.commit("g", A0, at(50, 3));
         round();
@@ -216,7 +216,7 @@ final class GroupSyncTest {
     }
 
     @Test
-    @DisplayName("Stale group offsets: a cut counts as followed only once every coordinator was heard")
+    @DisplayName("Stale group offsets: a truncation counts as applied only after every coordinator has responded")
     void aPartiallyFollowedTruncationIsCompletedLater() {
         site.source.commit("g", A0, at(50, 3));
         round();
@@ -230,7 +230,7 @@ final class GroupSyncTest {
     }
 
     @Test
-    @DisplayName("Stale group offsets: what was decided before a stop took the id over is refused, and decided anew")
+    @DisplayName("Stale group offsets: a commit planned before a stop took over the id is rejected, and planned again")
     void aDecisionFromBeforeAStopIsRejected() {
         site.source.commit("g", A0, at(50, 3));
         round();
@@ -260,7 +260,7 @@ final class GroupSyncTest {
     }
 
     @Test
-    @DisplayName("Stale group offsets: the id is taken before anything is read that a commit rests on")
+    @DisplayName("Stale group offsets: the transactional id is acquired before any read that a commit depends on")
     void theIdIsTakenBeforeTheDecision() {
         site.source.commit("g", A0, at(50, 3));
         site.state(A0, 7, StateName.STOPPED);

@@ -86,7 +86,7 @@ final class StopSettlingTest {
     }
 
     @Test
-    @DisplayName("Stale group offsets: offsets above the log, or above a cut that no round followed, are brought back")
+    @DisplayName("Stale group offsets: offsets above the log, or above a truncation that no round applied, are rewound")
     void offsetsAreClampedToTheLog() {
         site.here.commit("g", A0, at(120, 3));
         site.here.commit("g", A1, at(30, 3));
@@ -104,7 +104,7 @@ final class StopSettlingTest {
     }
 
     @Test
-    @DisplayName("I5: offsets that retention here passed are brought into the log too")
+    @DisplayName("I5: offsets below the destination's log start offset are raised too")
     void i5OffsetsBelowTheLogAreRaised() {
         site.here.commit("g", A0, at(5, 3));
         done(settling(Duration.ofSeconds(10)).settle(MIRROR, A0));
@@ -112,7 +112,7 @@ final class StopSettlingTest {
     }
 
     @Test
-    @DisplayName("Stale group offsets: a group that owes a cut is clamped to it, unless it has committed since")
+    @DisplayName("Stale group offsets: a group with a pending truncation is clamped to it, unless it has committed since")
     void pendingTruncationsAreFollowed() {
         site.here.commit("owes", A1, at(30, 3));
         site.here.commit("other", A1, at(30, 3));

@@ -113,7 +113,7 @@ final class FencedTopicIT {
     }
 
     @Test
-    @DisplayName("Markers at a fence: a transaction that cannot write here ends, and its id is usable again")
+    @DisplayName("Markers at a fence: a transaction that is rejected by a fence ends, and its id is usable again")
     void transactionalProducersEndAndStayUsable() throws Exception {
         Fences.create(cluster, "tx", 1, 3);
         try (Producer<String, String> producer = Clients.transactional(bootstrap, "tx-1")) {
@@ -130,7 +130,7 @@ final class FencedTopicIT {
 
     @Test
     @DisplayName(
-            "Markers at a fence: markers of a transaction begun before the fence: appended while PREPARING, swallowed later")
+            "Markers at a fence: markers of a transaction that started before the fence are appended while PREPARING, and dropped later")
     void markersByPhase() throws Exception {
         for (Phase phase : new Phase[] {Phase.PREPARING, Phase.MIRRORING, Phase.STOPPING}) {
             String topic = "marker-" + phase;
@@ -163,7 +163,7 @@ final class FencedTopicIT {
 
     @Test
     @DisplayName(
-            "Producers during a stop: while a stop is under way producers wait, and see nothing once the partition opens")
+            "Producers during a stop: producers wait during a stop, and see no error once the partition opens")
     void writesDuringAStopAreRetriedTransparently() throws Exception {
         UUID id = Fences.create(cluster, "stopping", 1, 3);
         Fences.put(cluster, id, Fences.in(Phase.STOPPING));
@@ -185,7 +185,7 @@ final class FencedTopicIT {
     }
 
     @Test
-    @DisplayName("Overtaken retries: a partition that opens between two batches takes the rejected one first")
+    @DisplayName("Overtaken retries: a partition that opens between two batches accepts the rejected one first")
     void aRejectedBatchIsNotOvertaken() throws Exception {
         UUID id = Fences.create(cluster, "ordered", 1, 3);
         Fences.put(cluster, id, Fences.in(Phase.STOPPING));
@@ -230,7 +230,7 @@ final class FencedTopicIT {
 
     @Test
     @DisplayName(
-            "Late client append: records cannot be deleted, not even while the partition is being made: the log decides, not who asks")
+            "Late client append: records cannot be deleted, not even while the partition is being created, whichever client requests it")
     void recordsOfAFencedTopicCannotBeDeleted() throws Exception {
         for (int i = 0; i < 40; i++) {
             TopicPartition partition = new TopicPartition("deleted-" + i, 0);

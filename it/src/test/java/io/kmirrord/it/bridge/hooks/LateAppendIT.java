@@ -35,7 +35,7 @@ final class LateAppendIT {
 
     @Test
     @DisplayName(
-            "Late client append: a send that waits for its transaction coordinator while the fence comes does not land")
+            "Late client append: a send that waits for its transaction coordinator while the fence is applied is not appended")
     void theFenceIsABarrier() throws Exception {
         // The coordinator is on a separate broker, so pausing it stops neither the controller nor the leader.
         BridgeCluster cluster = BridgeCluster.start(

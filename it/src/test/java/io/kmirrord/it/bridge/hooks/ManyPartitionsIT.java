@@ -55,14 +55,14 @@ final class ManyPartitionsIT {
 
     @Test
     @DisplayName(
-            "Late client append: 2400 partitions are fenced in one go: none takes a record once the view is there, others go on")
+            "Late client append: 2400 partitions are fenced together: none accepts a record once the view is published, and others continue")
     void manyFencesChangeTogether() throws Exception {
         changeAtOnce(3, 800, 768);
     }
 
     @Test
     @DisplayName(
-            "Late client append: 10,000 partitions of one image: none takes a record once the view is there, others go on")
+            "Late client append: 10,000 partitions of one image: none accepts a record once the view is published, and others continue")
     void tenThousandFencesChangeInOneImage() throws Exception {
         changeAtOnce(1, 10_000, 1536);
     }

@@ -28,14 +28,14 @@ final class ProducerResetIT {
 
     @Test
     @DisplayName(
-            "Mirrored producer state: no new record is taken for a repetition of a mirrored one, no repetition for a new one")
+            "Mirrored producer state: no new record is mistaken for a retry of a mirrored one, and no retry for a new one")
     void theResetAppliesOnEveryLeader() throws Exception {
         forget("4.4.0");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"4.1.2", "4.2.1", "4.3.1"})
-    @DisplayName("Mirrored producers are forgotten on the other broker lines, too")
+    @DisplayName("Mirrored producers are forgotten on the other Kafka versions, too")
     void theResetAppliesOnTheOtherKafkaVersions(String version) throws Exception {
         forget(version);
     }

@@ -68,7 +68,7 @@ final class TransactionVersionIT {
     @ParameterizedTest
     @ValueSource(shorts = {2, 1, 0})
     @DisplayName(
-            "Markers at a fence: a refused transaction aborts, its id and producer stay usable, no stray marker lands")
+            "Markers at a fence: a rejected transaction aborts, its id and producer stay usable, and no stray marker is appended")
     void rejectedTransactionsLeaveNothing(short level) throws Exception {
         finalizeAt(level);
         String name = "refused-" + level;
@@ -120,7 +120,7 @@ final class TransactionVersionIT {
     @ParameterizedTest
     @ValueSource(shorts = {2, 1, 0})
     @DisplayName(
-            "Markers at a fence: a marker after the fence is swallowed, its transaction ended by the stop, its producer goes on")
+            "Markers at a fence: a marker after the fence is dropped, the stop ends its transaction, and its producer continues")
     void markersOfOlderTransactionsAreSwallowed(short level) throws Exception {
         finalizeAt(level);
         String name = "older-" + level;
@@ -161,7 +161,7 @@ final class TransactionVersionIT {
 
     @ParameterizedTest
     @ValueSource(shorts = {2, 1, 0})
-    @DisplayName("Producers during a stop: a transaction that meets a stop under way waits for it, and commits")
+    @DisplayName("Producers during a stop: a transaction that meets a stop in progress waits for it, and commits")
     void transactionsWaitForAStop(short level) throws Exception {
         finalizeAt(level);
         String name = "waiting-" + level;

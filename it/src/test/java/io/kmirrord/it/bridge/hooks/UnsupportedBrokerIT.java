@@ -31,7 +31,7 @@ final class UnsupportedBrokerIT {
 
     @Test
     @DisplayName(
-            "Unsupported broker: the broker serves, the bridge refuses everything with the list, and says what it cannot hold")
+            "Unsupported broker: the broker runs, and the bridge rejects all requests and lists the fences that it cannot enforce")
     void unsupportedBrokersServeAndTheBridgeRejectsWithTheMissingMembers() throws Exception {
         BridgeCluster cluster =
                 BridgeCluster.start(CLUSTERS, "one", KafkaCluster.builder().brokers(1));

@@ -46,7 +46,7 @@ final class ConsumerFetchIT {
 
     @Test
     @DisplayName(
-            "A consumer that committed an offset with the source's epoch goes on after its restart and leader changes")
+            "A consumer that committed an offset with the source's epoch continues after its restart and leader changes")
     void aCommittedEpochOfTheSourceIsNoObstacle() throws Exception {
         MirrorTopic topic = MirrorTopic.create(bridges, "goes-on");
         TopicPartition partition = new TopicPartition(topic.name(), 0);
@@ -80,7 +80,7 @@ final class ConsumerFetchIT {
 
     @Test
     @DisplayName(
-            "A fetch that names its last epoch is answered by the source's epochs, with the leader's own as current")
+            "A fetch that names its last epoch is validated against the source's epochs, with the leader's own as current")
     void lastFetchedEpochsAreThoseOfTheSource() throws Exception {
         MirrorTopic topic = MirrorTopic.create(bridges, "last-epoch");
         topic.begin();
@@ -108,7 +108,7 @@ final class ConsumerFetchIT {
     }
 
     @Test
-    @DisplayName("A consumer whose committed offset was cut away is told of it, as in any Kafka cluster")
+    @DisplayName("A consumer whose committed offset was truncated is notified, as in any Kafka cluster")
     void aConsumerAheadOfATruncationIsNotified() throws Exception {
         MirrorTopic topic = MirrorTopic.create(bridges, "cut");
         topic.begin();

@@ -106,7 +106,7 @@ final class LiveProducersIT {
     }
 
     @Test
-    @DisplayName("Producer snapshots that are corrupt after kill -9 bring no mirrored producer back")
+    @DisplayName("Producer snapshots that are corrupt after kill -9 restore no mirrored producer")
     void corruptSnapshotsAreRebuiltWithoutTheMirroredProducers() throws Exception {
         MirrorTopic topic = MirrorTopic.create(bridges, "snapshot");
         topic.begin();

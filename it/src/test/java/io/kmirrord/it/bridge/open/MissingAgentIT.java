@@ -37,7 +37,7 @@ final class MissingAgentIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    @DisplayName("Missing agent: what a leader without agent took is named by its offset once the agent is back")
+    @DisplayName("Missing agent: writes that a leader without the agent accepted are reported by offset when the agent returns")
     void aWriteAcceptedByALeaderWithoutTheAgentIsDetectedAndReported() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS, "three", KafkaCluster.builder().brokers(3).version("4.4.0"));

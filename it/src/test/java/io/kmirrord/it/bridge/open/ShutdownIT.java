@@ -39,7 +39,7 @@ final class ShutdownIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    @DisplayName("R-P: appends, an AWAIT and a WATCH do not hold up a broker's end, and go on after its restart")
+    @DisplayName("Appends, an AWAIT and a WATCH do not delay a broker's shutdown, and continue after its restart")
     void aBusyBridgeDoesNotDelayTheShutdownOfItsBroker() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS, "three", KafkaCluster.builder().brokers(3).version("4.4.0"));

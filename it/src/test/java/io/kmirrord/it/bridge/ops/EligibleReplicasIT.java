@@ -66,7 +66,7 @@ final class EligibleReplicasIT {
     }
 
     @Test
-    @DisplayName("Replica that missed a cut: a truncation waits for an eligible replica, and for no other")
+    @DisplayName("Replica that missed a truncation: a truncation waits for an eligible replica, and for no other")
     void anEligibleMemberCountsAsAReplica() throws Exception {
         Case started = leaveOneInSync("counts");
         MirrorTopic topic = started.topic;
@@ -103,7 +103,7 @@ final class EligibleReplicasIT {
 
     @Test
     @DisplayName(
-            "Replica that missed a cut: an eligible member that leads after a failover's truncation undoes it on all replicas")
+            "Replica that missed a truncation: an eligible member that leads after a failover's truncation undoes it on all replicas")
     void anEligibleMemberThatLeadsUndoesTheTruncationOnAllReplicas() throws Exception {
         Case started = leaveOneInSync("leads");
         MirrorTopic topic = started.topic;

@@ -33,7 +33,7 @@ final class LostCutIT {
     @ParameterizedTest
     @ValueSource(strings = "4.4.0")
     @DisplayName(
-            "Replica that missed a cut: a leader that comes back with epochs above all of its successor's log takes over that log")
+            "Replica that missed a truncation: a leader that comes back with epochs above all of its successor's log takes over that log")
     void aFormerLeaderWithHigherEpochsRecoversAutomatically(String version) throws Exception {
         healsItself(version);
     }

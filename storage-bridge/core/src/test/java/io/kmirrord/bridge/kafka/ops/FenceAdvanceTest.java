@@ -64,7 +64,7 @@ final class FenceAdvanceTest {
     }
 
     @ParameterizedTest
-    @DisplayName("what a request refuses, and by which code")
+    @DisplayName("each rejection of a request has its code")
     @CsvSource(
             delimiter = '|',
             value = {
@@ -97,7 +97,7 @@ final class FenceAdvanceTest {
 
     /** Requests of many daemons, repeated and in any order, as after an election. */
     @Test
-    @DisplayName("State topic rollback: whatever comes, repeated and late, no phase falls")
+    @DisplayName("State topic rollback: repeated and late requests never lower a phase")
     void noPhaseMovesBackwardsUnderRepeatedAndReorderedRequests() throws BridgeException {
         Random random = new Random(7);
         for (int round = 0; round < 2_000; round++) {
