@@ -369,7 +369,8 @@ final class PreparingTest {
 
     @ParameterizedTest
     @CsvSource({"broker 2 has compacted it, 6, true", "broker 2 has compacted it, -1, true", "'', 6, false"})
-    void aTruncationPreventedByAnyReplicasCompactionNeedsReplicationFromScratch(String compaction, long cleaned, boolean fullCopy) {
+    void aTruncationPreventedByAnyReplicasCompactionNeedsReplicationFromScratch(
+            String compaction, long cleaned, boolean fullCopy) {
         List<EpochStart> epochs = List.of(new EpochStart(0, 0), new EpochStart(2, 3));
         Walk walk = new Walk()
                 .lead(3, START)

@@ -72,8 +72,7 @@ class FailbackIT {
     }
 
     @Test
-    @DisplayName(
-            "After a drill, only the records that either cluster wrote during it are truncated or replicated")
+    @DisplayName("After a drill, only the records that either cluster wrote during it are truncated or replicated")
     void aDrill() throws Exception {
         Pair.Way way = pair.forth();
         Records.create(way.source(), "drill", PARTITIONS, 3);

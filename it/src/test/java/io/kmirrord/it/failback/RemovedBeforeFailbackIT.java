@@ -228,8 +228,7 @@ class RemovedBeforeFailbackIT {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    @DisplayName(
-            "Truncation after compaction: cleaned keys are restored by a confirmed replication from scratch")
+    @DisplayName("Truncation after compaction: cleaned keys are restored by a confirmed replication from scratch")
     void aCleanerPassedTheTruncationOffset(int replicas) throws Exception {
         TopicPartition partition = compacted("cleaned-" + replicas, replicas, Map.of());
         int end = KEYS + writeTailOfA(partition);
@@ -253,7 +252,8 @@ class RemovedBeforeFailbackIT {
     }
 
     @Test
-    @DisplayName("Truncation after compaction: if no cleaner passed the truncation offset, only the difference is replicated")
+    @DisplayName(
+            "Truncation after compaction: if no cleaner passed the truncation offset, only the difference is replicated")
     void noCleanerPassedTheTruncationOffset() throws Exception {
         TopicPartition partition = compacted("uncleaned", 1, NOT_CLEANED);
         writeTailOfA(partition);

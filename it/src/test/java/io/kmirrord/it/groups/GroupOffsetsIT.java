@@ -362,7 +362,8 @@ class GroupOffsetsIT {
     /** Runs last: the coordinators move back some time after it, possibly to a daemon that the next test has suspended. */
     @Test
     @Order(Integer.MAX_VALUE)
-    @DisplayName("Stale group offsets: a daemon that was suspended while its topics were stopped moves no group when it resumes")
+    @DisplayName(
+            "Stale group offsets: a daemon that was suspended while its topics were stopped moves no group when it resumes")
     void aDaemonThatWasSuspendedMovesNoGroup() {
         TopicPartition partition = first("asleep");
         TopicPartition other = first("awake");

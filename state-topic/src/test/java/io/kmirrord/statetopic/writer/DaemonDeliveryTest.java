@@ -209,8 +209,7 @@ final class DaemonDeliveryTest {
     /** The daemon may die at any moment, so acknowledged records must be in the topic at all times. */
     @ParameterizedTest
     @CsvSource({"0, 1", "1, 0"})
-    void hiddenAcknowledgedRecordsAreRewrittenBeforeTheirTransactionIsAborted(
-            int unanswered, int nextPartition) {
+    void hiddenAcknowledgedRecordsAreRewrittenBeforeTheirTransactionIsAborted(int unanswered, int nextPartition) {
         unansweredFinds = unanswered;
         PendingWrite write = write(nextPartition, "next");
         acknowledgeAndLoseCoordinator();

@@ -51,7 +51,8 @@ final class SourceCallsTest {
     }
 
     @Test
-    @DisplayName("Wrong source cluster: another cluster under the same address is rejected with both cluster ids, and not cached")
+    @DisplayName(
+            "Wrong source cluster: another cluster under the same address is rejected with both cluster ids, and not cached")
     void anotherClusterIsRejected() {
         mirror("source");
         admin.clusterId("another");

@@ -111,8 +111,7 @@ final class DiscoveryPlanTest {
     }
 
     @Test
-    @DisplayName(
-            "Manual changes: a topic that was deleted on the destination is reported and never recreated")
+    @DisplayName("Manual changes: a topic that was deleted on the destination is reported and never recreated")
     void aDeletedMirrorTopicIsNeverRecreated() {
         destination.delete("a");
         DiscoveryPlan before = plan();

@@ -253,8 +253,7 @@ final class DiscoveryTest {
     }
 
     @Test
-    @DisplayName(
-            "a topic that was deleted on the source is kept; with on.source.delete=stop it stays stopped")
+    @DisplayName("a topic that was deleted on the source is kept; with on.source.delete=stop it stays stopped")
     void aDeletedSourceTopicIsStoppedOnlyIfConfigured() {
         site.source.delete("a");
         for (int partition : List.of(0, 1)) {

@@ -253,7 +253,8 @@ final class AclPlanTest {
         "TRANSACTIONAL_ID, LITERAL, kmirrord, false",
         "TRANSACTIONAL_ID, PREFIXED, kmirrord-another-, false",
     })
-    void anAclThatMayLockOutTheDaemonsIsNeverSynced(ResourceType type, PatternType pattern, String name, boolean blocked) {
+    void anAclThatMayLockOutTheDaemonsIsNeverSynced(
+            ResourceType type, PatternType pattern, String name, boolean blocked) {
         AclPlan plan = denied(deny(type, pattern, name), AclMemory.NONE, DAEMONS);
         assertThat(plan.added()).hasSize(blocked ? 0 : 1);
         assertThat(plan.skipped()).extracting(Skipped::reason).isEqualTo(blocked ? List.of("DENY_DAEMONS") : List.of());

@@ -309,7 +309,8 @@ final class ConfigPlanTest {
         "delete.retention.ms, 86400001, , true",
         "max.compaction.lag.ms, , 1000, false",
     })
-    void changesThatReduceTheRetentionOfACompactedTopicAreDelayedToo(String key, String before, String after, boolean waits) {
+    void changesThatReduceTheRetentionOfACompactedTopicAreDelayedToo(
+            String key, String before, String after, boolean waits) {
         here = new HashMap<>(Map.of("cleanup.policy", "compact"));
         source = new HashMap<>(here);
         if (before != null) {

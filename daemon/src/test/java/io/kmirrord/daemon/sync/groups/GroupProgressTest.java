@@ -91,7 +91,8 @@ final class GroupProgressTest {
     }
 
     @Test
-    @DisplayName("Stale group offsets: a group can be rewound after a rejected commit, unless its members caused the rejection")
+    @DisplayName(
+            "Stale group offsets: a group can be rewound after a rejected commit, unless its members caused the rejection")
     void aGroupThatWasDeniedAtFirstIsRewoundLater() {
         site.source.commit("g", A0, at(50, 3));
         site.here.commit("g", A0, at(90, 1 << 20));
@@ -126,8 +127,7 @@ final class GroupProgressTest {
     }
 
     @Test
-    @DisplayName(
-            "Stale group offsets: a truncation stays pending only for groups that have members or were rejected")
+    @DisplayName("Stale group offsets: a truncation stays pending only for groups that have members or were rejected")
     void aTruncationStaysPendingForGroupsThatCouldNotBeClamped() {
         site.source.commit("g", A0, at(50, 3));
         round();
@@ -224,7 +224,8 @@ final class GroupProgressTest {
     }
 
     @Test
-    @DisplayName("Stale group offsets: a truncation stays pending for all groups if a record cannot name the affected ones")
+    @DisplayName(
+            "Stale group offsets: a truncation stays pending for all groups if a record cannot name the affected ones")
     void aTruncationPendingForTooManyGroupsStaysOpen() {
         round();
         for (int number = 0; number <= 1_000; number++) {

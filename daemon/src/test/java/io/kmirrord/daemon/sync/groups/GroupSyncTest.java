@@ -179,8 +179,7 @@ final class GroupSyncTest {
     }
 
     @Test
-    @DisplayName(
-            "Stale group offsets: the first round of a generation rewinds groups, on any coordinator")
+    @DisplayName("Stale group offsets: the first round of a generation rewinds groups, on any coordinator")
     void theFirstRoundOfAGenerationRewindsGroups() {
         site.source.commit("g", A0, at(50, 3));
         round();

@@ -112,7 +112,8 @@ final class StopSettlingTest {
     }
 
     @Test
-    @DisplayName("Stale group offsets: a group with a pending truncation is clamped to it, unless it has committed since")
+    @DisplayName(
+            "Stale group offsets: a group with a pending truncation is clamped to it, unless it has committed since")
     void pendingTruncationsAreFollowed() {
         site.here.commit("owes", A1, at(30, 3));
         site.here.commit("other", A1, at(30, 3));

@@ -162,8 +162,7 @@ final class FencedTopicIT {
     }
 
     @Test
-    @DisplayName(
-            "Producers during a stop: producers wait during a stop, and see no error once the partition opens")
+    @DisplayName("Producers during a stop: producers wait during a stop, and see no error once the partition opens")
     void writesDuringAStopAreRetriedTransparently() throws Exception {
         UUID id = Fences.create(cluster, "stopping", 1, 3);
         Fences.put(cluster, id, Fences.in(Phase.STOPPING));

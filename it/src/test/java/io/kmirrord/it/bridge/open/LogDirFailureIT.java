@@ -30,7 +30,8 @@ final class LogDirFailureIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    @DisplayName("An append to a failed log directory fails with STORAGE_ERROR; the broker and the other directory continue")
+    @DisplayName(
+            "An append to a failed log directory fails with STORAGE_ERROR; the broker and the other directory continue")
     void aFailedLogDirFailsOnlyItsOwnPartitions() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS, "dirs", KafkaCluster.builder().version("4.4.0").logDirsPerBroker(2));

@@ -37,7 +37,8 @@ final class MissingAgentIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    @DisplayName("Missing agent: writes that a leader without the agent accepted are reported by offset when the agent returns")
+    @DisplayName(
+            "Missing agent: writes that a leader without the agent accepted are reported by offset when the agent returns")
     void aWriteAcceptedByALeaderWithoutTheAgentIsDetectedAndReported() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS, "three", KafkaCluster.builder().brokers(3).version("4.4.0"));

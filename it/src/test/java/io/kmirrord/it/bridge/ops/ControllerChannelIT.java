@@ -50,7 +50,7 @@ final class ControllerChannelIT {
     }
 
     /**
-     * EveryLineIT covers all Kafka versions with plaintext listeners and combined nodes, and ControllerIT covers plaintext listeners with
+     * EveryKafkaVersionIT covers all Kafka versions with plaintext listeners and combined nodes, and ControllerIT covers plaintext listeners with
      * dedicated controllers.
      */
     @ParameterizedTest

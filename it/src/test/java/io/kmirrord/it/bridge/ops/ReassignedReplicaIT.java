@@ -76,7 +76,8 @@ final class ReassignedReplicaIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"4.1.2", "4.2.1", "4.3.1", "4.4.0"})
-    @DisplayName("Returning replica: a replica reassigned away and back around a truncation is rebuilt, whatever the epochs")
+    @DisplayName(
+            "Returning replica: a replica reassigned away and back around a truncation is rebuilt, whatever the epochs")
     void aReplicaReassignedAwayAndBackStartsFromScratchUnderTheSameEpochs(String version) throws Exception {
         startsAnew(version);
     }

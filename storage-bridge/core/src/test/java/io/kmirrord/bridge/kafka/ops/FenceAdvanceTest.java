@@ -75,7 +75,8 @@ final class FenceAdvanceTest {
                 "m;1;STOPPING;-1;           | m;1 | STOPPED   | 0 | INVALID_REQUEST",
                 "m;1;MIRRORING;-1;          | m;1 | STOPPING  | 3 | UNKNOWN_PARTITION",
             })
-    void anInvalidAdvanceIsRejectedWithItsErrorCode(String present, String ref, Phase phase, int partition, ErrorCode code) {
+    void anInvalidAdvanceIsRejectedWithItsErrorCode(
+            String present, String ref, Phase phase, int partition, ErrorCode code) {
         BridgeException refusal =
                 catchThrowableOfType(BridgeException.class, () -> next(present, to(ref, phase, false, partition)));
         assertThat(refusal).isNotNull();

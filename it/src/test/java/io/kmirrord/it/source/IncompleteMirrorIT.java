@@ -42,7 +42,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A mirror topic whose records differ from the source's, after an outage of the mirror or of its own brokers, is detected. */
 @Tag("sources")
-class IncompleteCopyIT {
+class IncompleteMirrorIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String STRICT = MirrorFixture.MIRROR;
     private static final String BY_ITSELF = "by-itself";

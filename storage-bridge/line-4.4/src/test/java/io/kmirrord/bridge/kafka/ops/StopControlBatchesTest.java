@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The control batches of a stop, on the broker's own log. */
-final class OwnBatchesTest {
+final class StopControlBatchesTest {
     private static final int STOP_EPOCH = 1 << 20;
     private static final long TOMORROW = System.currentTimeMillis() + 86_400_000;
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Takes a mirror topic through every operation of its life cycle, on every Kafka version, and kills all nodes at the end. */
 @Tag("versions")
-final class EveryLineIT {
+final class EveryKafkaVersionIT {
     private static final int BLOCK = 1 << 20;
 
     @RegisterExtension

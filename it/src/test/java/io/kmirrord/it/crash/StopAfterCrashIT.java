@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * source dies too. The restarted daemon stops the partition with the records that it has.
  */
 @Tag("crash")
-class HeldStopsIT {
+class StopAfterCrashIT {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final int COPIED = 100;
     /** A leader epoch distance at which the source's epoch is well above the destination's. */

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replicates under a very low rate limit that protects clients, with ordinary fetches and with read-ahead. */
-final class YieldingCopyTest extends CopyFixture {
+final class YieldingReplicationTest extends CopyFixture {
     private static final int BATCHES = 3_000;
     private static final long END = 5L * BATCHES;
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code -Dconsistent.seconds=600} sets the duration for each round-trip time.
  */
 @Tag("consistent")
-final class RefusalRateIT {
+final class RejectionRateIT {
     /** Streams purges at its first commit and then every 30 s. */
     private static final int MIN_PURGES = 3;
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("failover")
-class BadDaysIT {
+class CommandsDuringOutagesIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String MIRROR = MirrorFixture.MIRROR;
 

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a mirror from its start to its stop, and its behaviour when the state topic is damaged while daemons are running. */
 @Tag("state")
-class LifeIT {
+class MirrorLifecycleIT {
     private static final Duration SOON = Operator.SOON;
     private static final String MIRROR = MirrorFixture.MIRROR;
     private static final String STATE = Operator.STATE;

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the guide's table of manual changes on the destination and their effects (hazards.md#manual-changes). */
 @Tag("sources")
-class ByHandIT {
+class ManualChangesIT {
     private static final Duration SOON = Duration.ofSeconds(90);
 
     @RegisterExtension

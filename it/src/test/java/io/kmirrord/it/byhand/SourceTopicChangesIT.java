@@ -36,7 +36,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests mirror topics whose source topic is deleted, and topics that more than one mirror includes. */
 @Tag("sources")
-class AtTheSourceIT {
+class SourceTopicChangesIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final int RACES = 20;
 

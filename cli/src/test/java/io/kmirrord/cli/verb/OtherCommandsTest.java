@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class OtherVerbsTest {
+final class OtherCommandsTest {
     private final FakeCluster cluster = west();
 
     @TempDir

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /** Runs every command while a prerequisite is missing: its error must have a code and a remedy. */
-final class EveryVerbTest {
+final class EveryCommandTest {
     /** All commands, with only their required arguments. */
     private static final List<String> LINES = List.of(
             "create north --source a:9092 --check",
@@ -122,7 +122,7 @@ final class EveryVerbTest {
     void allCommandsAreCovered() {
         var root = Verbs.addTo(new CommandLine(CommandLine.Model.CommandSpec.create()));
         // serve does not end; AdminApiTest covers its responses.
-        assertThat(Stream.concat(LINES.stream().map(EveryVerbTest::verb), Stream.of("serve")))
+        assertThat(Stream.concat(LINES.stream().map(EveryCommandTest::verb), Stream.of("serve")))
                 .containsExactlyInAnyOrderElementsOf(leaves(root, ""));
     }
 

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The permissions of operators and viewers: {@code mirrorctl} names a missing permission, with its resource and the principal. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("security")
-class CommandRightsIT {
+class CommandPermissionsIT {
     private static final String TOPIC = "orders-1";
 
     @RegisterExtension

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("security")
-class DestinationRightsIT {
+class DestinationPermissionsIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String TOPIC = "orders-1";
     private static final String GROUP = "billing";

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Replicates from a source over a high-latency link, with read-ahead and out-of-order responses. */
-final class FarSourceTest extends CopyFixture {
+final class HighLatencySourceTest extends CopyFixture {
     private static final int BATCHES = 3_000;
     private static final long END = 5L * BATCHES;
 

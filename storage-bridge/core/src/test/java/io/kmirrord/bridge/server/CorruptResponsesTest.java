@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Feeds corrupted responses of every operation to the daemon's client: each request completes, and the client reconnects. */
 @Timeout(120)
-class DamagedAnswersTest {
+class CorruptResponsesTest {
     private static final int ROUNDS = HostileInput.rounds(600);
     /** Most responses close the connection, and a client needs up to 0.1 s to reconnect. */
     private static final int CLIENTS = 20;

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests what operators and producers see between the death of a source and the failover. */
 @Tag("sources")
-class SourceAwayIT {
+class SourceUnreachableIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String MIRROR = MirrorFixture.MIRROR;
     private static final int COPIED = 100;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two writers of one node: the later one wins, even if the earlier one has writes in flight (hazards.md#late-state-writes). */
 @Tag("push")
-final class RacingIT {
+final class WriterFencingIT {
     private static final int NODE = 7;
 
     @RegisterExtension

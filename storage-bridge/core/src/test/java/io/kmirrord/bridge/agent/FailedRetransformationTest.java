@@ -16,7 +16,7 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.junit.jupiter.api.Test;
 
 /** Tests broker classes that were loaded before the bridge started, and that the JVM no longer allows it to retransform. */
-final class RefusedHooksTest {
+final class FailedRetransformationTest {
     private static final String CHANGED = "class redefinition failed: attempted to change the schema";
 
     private final Installation installation = new Installation(new LinkReport("4.4.0", null, 0, List.of(), Map.of()));
@@ -24,7 +24,7 @@ final class RefusedHooksTest {
     /** Simulates another agent that changes a class's structure when the class is loaded, but not on retransformation. */
     private static Instrumentation refusing(Class<?>... loaded) {
         return (Instrumentation) Proxy.newProxyInstance(
-                RefusedHooksTest.class.getClassLoader(),
+                FailedRetransformationTest.class.getClassLoader(),
                 new Class<?>[] {Instrumentation.class},
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "getAllLoadedClasses" -> loaded;
@@ -41,7 +41,7 @@ final class RefusedHooksTest {
 
     @Test
     void optionalHooksThatCannotBeReadOrWovenAreWarnings() throws IOException {
-        ClassLoader loader = RefusedHooksTest.class.getClassLoader();
+        ClassLoader loader = FailedRetransformationTest.class.getClassLoader();
         assertThat(OptionalHooks.warnings(OptionalHooks.install(refusing(), loader, installation.report())))
                 .anyMatch(text -> text.contains("AbstractFetcherManager") && text.contains(CHANGED));
         ClassBytes classes = ClassBytes.ofLoader(loader);
@@ -68,7 +68,7 @@ final class RefusedHooksTest {
     @Test
     void startupContinuesAndReportsTheMissingHooks() {
         Startup.loadHookedClasses(
-                refusing(), RefusedHooksTest.class.getClassLoader(), HookPoint.REQUIRED, installation);
+                refusing(), FailedRetransformationTest.class.getClassLoader(), HookPoint.REQUIRED, installation);
         assertThat(installation.problems())
                 .anyMatch(text -> text.contains("UnifiedLog") && text.contains(CHANGED))
                 .anyMatch(text -> text.contains("SharedServer"));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Feeds corrupted requests of every operation to the server: it responds or closes the connection, and still serves other clients. */
 @Timeout(120)
-class DamagedRequestsTest {
+class CorruptRequestsTest {
     private static final int ROUNDS = HostileInput.rounds(4000);
     /** Average allocation of the thread that reads and decodes; an input has about 100 bytes. */
     private static final long MAX_ALLOCATED_BYTES = 16 << 10;

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The permissions in the guide's table are all that a mirror needs on its source: with only these, everything is synced. */
 @Tag("security")
-class ExactRightsIT {
+class ExactPermissionsIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String PREFIX = "exact-";
     private static final String A = "exact-a";

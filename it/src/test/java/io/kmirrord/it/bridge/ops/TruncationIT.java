@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Truncations, restarts and their barriers on three brokers, with replicas paused, dead and moving. */
 @Tag("storage")
-final class CutIT {
+final class TruncationIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
 

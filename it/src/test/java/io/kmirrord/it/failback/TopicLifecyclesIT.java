@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Topics that are reused, promoted in waves, expired or not the mirror's. Each test has a mirror of the topics NAME-.*. */
 @Tag("failback")
-class TopicLivesIT {
+class TopicLifecyclesIT {
     private static final Duration SOON = Duration.ofMinutes(2);
 
     @RegisterExtension

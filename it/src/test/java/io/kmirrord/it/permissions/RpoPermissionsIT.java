@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An RPO limit between two clusters with TLS and an authorizer, where each user has only the permissions of the security guide. */
 @Tag("rpo")
-final class RpoRightsIT {
+final class RpoPermissionsIT {
     private static final String TOPIC = "orders-1";
     private static final String SET = "east rpo set west --max 0 --yes";
     private static final String RELEASE = "west rpo release west --force --yes";

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * them again. Each mirror reports its reason, retries rarely, and resumes automatically.
  */
 @Tag("security")
-class RefusalsIT {
+class AuthenticationFailuresIT {
     private static final Duration SOON = Duration.ofMinutes(3);
     /** The longest wait between two authentication attempts. */
     private static final Duration BACKED_OFF = Duration.ofMinutes(11);

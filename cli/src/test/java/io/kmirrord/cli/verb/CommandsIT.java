@@ -52,7 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands against real brokers, without daemons. In one test, a listener simulates the daemons. */
 @Tag("state")
-final class VerbsIT {
+final class CommandsIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
 

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests a source that sends corrupt responses: every request completes, no memory is retained, and the next response is usable. */
-final class DamagedAnswersTest {
+final class CorruptResponsesTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final TopicPartition A0 = SourceAnswers.A0.topicPartition();
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A truncation that is lost with its leader before any follower has fetched the later batches. */
 @Tag("storage")
-final class LostCutIT {
+final class LostTruncationIT {
     private static final int LOCAL = 1 << 20;
     private static final String PATIENCE_MS = "300000";
     private static final String PENDING_FETCHES =
