@@ -3,6 +3,8 @@ package io.kmirrord.statetopic;
 
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.settings.Capability;
+import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.Collection;
 import java.util.HashMap;
@@ -26,9 +28,6 @@ import org.jspecify.annotations.Nullable;
 public record ProgressNeed(
         Map<String, Set<UUID>> topicIds, Map<PartitionId, Integer> leaderEpochs, boolean rates, List<Daemon> daemons) {
 
-    /** Listed among the requests of a heartbeat by a daemon that writes snapshots. */
-    public static final String SNAPSHOTS = "ProgressSnapshots";
-
     /**
      * Locates the last reports of a daemon.
      *
@@ -38,13 +37,11 @@ public record ProgressNeed(
     public record Daemon(int nodeId, long heartbeatMs, boolean changesOnly) {
         /** Returns one for each heartbeat. Runs on the view's thread. */
         public static List<Daemon> all(StateView view) {
-            // A daemon that rejects the state topic states its problem, and lists no requests.
             return view.heartbeats().entrySet().stream()
                     .map(node -> new Daemon(
                             node.getKey(),
                             node.getValue().atMs(),
-                            node.getValue().problem().isEmpty()
-                                    && !node.getValue().requests().contains(SNAPSHOTS)))
+                            !DaemonSupport.has(node.getValue(), Capability.PROGRESS_SNAPSHOTS)))
                     .toList();
         }
     }

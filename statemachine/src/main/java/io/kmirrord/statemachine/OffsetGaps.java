@@ -15,8 +15,6 @@ public record OffsetGaps(List<Range> source, long own) {
     public static final OffsetGaps NONE = new OffsetGaps(List.of(), 0);
 
     public static final String SETTING = "failover.offset.gap";
-    /** Listed among the requests of a heartbeat by daemons that leave a requested gap. */
-    public static final String CAPABILITY = "OffsetGap";
 
     /** Distinguishes a gap from the marks of repeated attempts. */
     public static final long MIN = 1_000;

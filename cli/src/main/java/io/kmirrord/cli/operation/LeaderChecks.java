@@ -14,9 +14,11 @@ import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Touch;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.ClosedPartitions;
 import io.kmirrord.statemachine.view.DaemonRequest.WriteCheck;
+import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import java.time.Duration;
@@ -181,7 +183,7 @@ final class LeaderChecks {
             RecordValue.Heartbeat heartbeat = heartbeats.byNode().get(node);
             if (heartbeat != null
                     && heartbeat.problem().isEmpty()
-                    && !heartbeat.requests().contains(WriteCheck.CAPABILITY)) {
+                    && !DaemonSupport.has(heartbeat, Capability.WRITE_CHECK)) {
                 olderNodes.add(node);
                 failed.remove(pending.remove(id));
                 return List.of();

@@ -8,9 +8,11 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.statemachine.codec.OutcomeParts;
 import io.kmirrord.statemachine.codec.SurveyCodec;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.PromotionOutlook;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -37,7 +39,7 @@ public record LiveSource(Invocation call) {
      */
     public Response survey(Destination destination, TopicPatterns patterns, Duration timeout) {
         try {
-            Optional<SurveyResult.Unavailable> unserved = unserved(destination, DaemonRequest.SurveyRequest.class);
+            Optional<SurveyResult.Unavailable> unserved = unserved(destination, Capability.SURVEY);
             return unserved.isPresent() ? new Response(unserved.get()) : request(destination, patterns, timeout);
         } catch (CliException e) {
             return new Response(new SurveyResult.Unavailable(
@@ -45,9 +47,8 @@ public record LiveSource(Invocation call) {
         }
     }
 
-    /** Returns why a type of request would get no response; empty if the coordinator is running and serves it. */
-    public Optional<SurveyResult.Unavailable> unserved(
-            Destination destination, Class<? extends DaemonRequest.CoordinatorRequest> type) {
+    /** Returns why a request would get no response; empty if the coordinator is running and has the capability. */
+    public Optional<SurveyResult.Unavailable> unserved(Destination destination, Capability capability) {
         int node = destination.coordinatorNode(call.mirror());
         Heartbeats heartbeats = call.heartbeats(destination);
         String problem = node == DestinationTopic.NO_LEADER
@@ -58,7 +59,7 @@ public record LiveSource(Invocation call) {
             return Optional.of(new SurveyResult.Unavailable(
                     SurveyResult.Cause.NO_COORDINATOR, "the mirror has no coordinator: " + problem));
         }
-        return heartbeat.requests().contains(type.getSimpleName())
+        return DaemonSupport.has(heartbeat, capability)
                 ? Optional.empty()
                 : Optional.of(new SurveyResult.Unavailable(
                         SurveyResult.Cause.OLDER_DAEMON,

@@ -8,10 +8,11 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.RpoOutcome;
-import io.kmirrord.statemachine.view.RpoPolicy;
 import io.kmirrord.statemachine.view.RpoReport;
 import java.time.Duration;
 import java.util.HashSet;
@@ -84,7 +85,7 @@ record RpoReleases(Invocation call, Destination destination, MirrorSnapshot fact
     private Optional<Set<String>> ended(Destination source, Set<String> topics) {
         Heartbeats heartbeats = call.heartbeats(source);
         List<Integer> reporting = heartbeats.byNode().entrySet().stream()
-                .filter(one -> one.getValue().requests().contains(RpoPolicy.CAPABILITY))
+                .filter(one -> DaemonSupport.has(one.getValue(), Capability.RPO_POLICY))
                 .map(Map.Entry::getKey)
                 .toList();
         if (reporting.isEmpty()) {

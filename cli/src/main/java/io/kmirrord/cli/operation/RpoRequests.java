@@ -6,7 +6,9 @@ import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.rpo.SourceLimits;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import io.kmirrord.statemachine.view.RpoOutcome;
@@ -28,7 +30,7 @@ public record RpoRequests(Invocation call, Destination cluster, String role, Dur
     private static final String INTERRUPTED = "run the command again to complete it";
 
     /** Waits for a working daemon with a capability beside every broker. Daemons report only once a state topic exists. */
-    public void requireDaemons(String capability) {
+    public void requireDaemons(Capability capability) {
         daemonProblem(capability)
                 .ifPresent(problem -> call.note("waiting for the daemons of the " + role + ": " + problem));
         waiter().until(() -> daemonProblem(capability), Optional::isEmpty).ifPresent(problem -> {
@@ -37,13 +39,13 @@ public record RpoRequests(Invocation call, Destination cluster, String role, Dur
     }
 
     /** Returns why some broker has no working daemon with a capability; empty if all have one. */
-    public Optional<String> daemonProblem(String capability) {
+    public Optional<String> daemonProblem(Capability capability) {
         Heartbeats heartbeats = call.heartbeats(cluster);
         return cluster.brokers().stream()
                 .sorted()
                 .map(node -> {
                     RecordValue.Heartbeat heartbeat = heartbeats.byNode().get(node);
-                    return heartbeat == null || heartbeat.requests().contains(capability)
+                    return heartbeat == null || DaemonSupport.has(heartbeat, capability)
                             ? heartbeats.problem(node)
                             : "the daemon on node " + node + " has version " + heartbeat.daemonVersion()
                                     + ", which does not support this RPO limit";

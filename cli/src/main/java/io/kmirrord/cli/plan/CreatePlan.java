@@ -2,13 +2,14 @@
 package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.statemachine.settings.MirrorSetting;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -47,16 +48,20 @@ public record CreatePlan(
     }
 
     /**
-     * Returns the plan without its fetch interval if a daemon of the cluster would reject that setting, so that a copied setting does
-     * not block a reversal. The mirror then has no interval, also after an upgrade.
+     * Returns the plan without the dispensable settings that a daemon of the cluster would reject, so that an inherited setting does not
+     * block a reversal. A mirror that loses its fetch interval has none, also after an upgrade.
      */
     public CreatePlan forDaemonsOf(StateView view, long nowMs) {
         Map<String, String> known = new TreeMap<>(config);
-        if (!DefinitionLimits.daemonsWithout(view, Rehearsal.CAPABILITY, nowMs).isEmpty()) {
-            known.remove(MirrorSettings.SALVAGE_SCOPE);
+        for (MirrorSetting.Requirement required : MirrorSetting.requirements(config)) {
+            if (required.since().dispensable()
+                    && !DaemonSupport.nodesWithout(view, required.since().capability(), nowMs)
+                            .isEmpty()) {
+                known.remove(required.key());
+            }
         }
-        boolean withoutRounds = !DefinitionLimits.olderDaemons(view, nowMs).isEmpty()
-                && known.remove(MirrorSettings.FETCH_INTERVAL) != null;
+        boolean withoutRounds =
+                config.containsKey(MirrorSettings.FETCH_INTERVAL) && !known.containsKey(MirrorSettings.FETCH_INTERVAL);
         return known.equals(config)
                 ? this
                 : new CreatePlan(mirror, known, includes, excludes, withoutRounds ? Editions.WITHOUT_ROUNDS : edition);

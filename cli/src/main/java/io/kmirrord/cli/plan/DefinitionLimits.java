@@ -3,20 +3,17 @@ package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.codec.RecordSize;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.Precaution;
+import io.kmirrord.statemachine.settings.MirrorSetting;
 import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.settings.Setting;
+import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -30,21 +27,6 @@ public final class DefinitionLimits {
 
     /** The size limit of a started definition, which lists its topics twice. The margin is for the source's id and the times. */
     private static final int MAX_BYTES = RecordSize.MAX_BYTES - 1_000;
-
-    private static final Set<String> LISTS = Set.of(
-            "acls.exclude",
-            "acls.include",
-            "consistent.failover.order",
-            "groups.exclude",
-            "groups.include",
-            "nodes.ignored",
-            "source.address.map",
-            "source.bootstrap.servers",
-            "topic.properties.exclude",
-            "unmarked.topics",
-            "users.exclude");
-
-    private static final List<String> NEWER_SETTINGS = List.of(Precaution.DISMISSED, MirrorSettings.FETCH_INTERVAL);
 
     private DefinitionLimits() {}
 
@@ -67,17 +49,11 @@ public final class DefinitionLimits {
         Map<String, String> changed = new TreeMap<>(next.config());
         present.ifPresent(stored -> changed.entrySet().removeAll(stored.config().entrySet()));
         requireLengths(key.mirror(), changed);
-        for (String setting : NEWER_SETTINGS) {
-            if (changed.containsKey(setting)) {
-                requireKnown(key.mirror(), setting, olderDaemons(view, next.atMs()));
-            }
-        }
-        List<String> before06 = daemonsWithout(view, Rehearsal.CAPABILITY, next.atMs());
-        if (Precaution.dismissed(changed).contains(Precaution.TOPICS)) {
-            requireKnown(key.mirror(), "the item topics of " + Precaution.DISMISSED, before06);
-        }
-        if (changed.containsKey(MirrorSettings.SALVAGE_SCOPE)) {
-            requireKnown(key.mirror(), MirrorSettings.SALVAGE_SCOPE, before06);
+        for (MirrorSetting.Requirement required : MirrorSetting.requirements(changed)) {
+            requireKnown(
+                    key.mirror(),
+                    required.subject(),
+                    DaemonSupport.nodesWithout(view, required.since().capability(), next.atMs()));
         }
         long before = present.map(stored -> bytesOnceStarted(key, stored)).orElse(0L);
         long after = bytesOnceStarted(key, next);
@@ -94,41 +70,23 @@ public final class DefinitionLimits {
         }
     }
 
-    private static void requireKnown(String mirror, String setting, List<String> olderNodes) {
+    private static void requireKnown(String mirror, String setting, List<Integer> olderNodes) {
         if (!olderNodes.isEmpty()) {
             throw CliError.BAD_SETTINGS.withRemedy(
                     "upgrade these daemons, then retry",
                     mirror,
                     " " + setting + " is unknown to the daemons on these nodes, which would stop replicating: "
-                            + Texts.some(olderNodes));
+                            + Texts.some(
+                                    olderNodes.stream().map(String::valueOf).toList()));
         }
-    }
-
-    /** Returns the nodes whose daemons reject the {@link #NEWER_SETTINGS}, which were released with the readiness request. */
-    static List<String> olderDaemons(StateView view, long nowMs) {
-        return daemonsWithout(view, DaemonRequest.ReadinessRequest.class.getSimpleName(), nowMs);
-    }
-
-    /**
-     * Returns the nodes whose daemons lack a capability. The last heartbeat of a removed node remains, so only the last hour counts.
-     * A daemon of any release lists no capability while it refuses to start.
-     */
-    public static List<String> daemonsWithout(StateView view, String capability, long nowMs) {
-        return view.heartbeats().entrySet().stream()
-                .filter(node ->
-                        nowMs - node.getValue().atMs() < Duration.ofHours(1).toMillis()
-                                && (node.getValue().problem().isEmpty()
-                                        || !node.getValue().requests().isEmpty())
-                                && !node.getValue().requests().contains(capability))
-                .map(node -> node.getKey().toString())
-                .toList();
     }
 
     /** Throws BAD_SETTINGS if a key or value is too long. */
     public static void requireLengths(String mirror, Map<String, String> settings) {
         settings.forEach((key, value) -> {
             requireLength(mirror, "the key " + Printable.shortLine(key), key, MAX_KEY);
-            requireLength(mirror, key, value, LISTS.contains(key) ? MAX_LIST : MAX_VALUE);
+            requireLength(
+                    mirror, key, value, MirrorSetting.TABLE.hasForm(key, Setting.Form.LIST) ? MAX_LIST : MAX_VALUE);
         });
     }
 

@@ -8,6 +8,8 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.settings.Capability;
+import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.Collection;
 import java.util.List;
@@ -72,7 +74,7 @@ public record OffsetGapPlan(Optional<Long> flag) {
     public static void requireSupport(String mirror, long size, Heartbeats heartbeats) {
         List<String> older = heartbeats.byNode().entrySet().stream()
                 .filter(node -> heartbeats.problem(node.getKey()).isEmpty()
-                        && !node.getValue().requests().contains(OffsetGaps.CAPABILITY))
+                        && !DaemonSupport.has(node.getValue(), Capability.OFFSET_GAP))
                 .map(node -> node.getKey().toString())
                 .toList();
         if (size > 0 && !older.isEmpty()) {

@@ -6,10 +6,11 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.view.Coordinated;
-import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.ReadinessSummary;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.util.ArrayList;
@@ -100,8 +101,7 @@ public record ReadinessReport(
         List<RecordValue.Heartbeat> daemons = heartbeats.byNode().entrySet().stream()
                 .filter(node -> heartbeats.problem(node.getKey()).isEmpty())
                 .map(Map.Entry::getValue)
-                .filter(heartbeat ->
-                        heartbeat.requests().contains(DaemonRequest.ReadinessRequest.class.getSimpleName()))
+                .filter(heartbeat -> DaemonSupport.has(heartbeat, Capability.READINESS))
                 .toList();
         ReadinessSummary summary = daemons.stream()
                 .flatMap(heartbeat -> Stream.ofNullable(heartbeat.coordinated().get(mirror)))

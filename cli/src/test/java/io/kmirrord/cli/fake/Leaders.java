@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.fake;
 
-import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.ClosedPartitions;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -29,8 +29,8 @@ public final class Leaders {
     public static void respond(
             FakeCluster cluster, Function<WriteCheck, Map<PartitionId, ClosedPartitions.Cause>> closed) {
         List<String> requests = new ArrayList<>(DaemonRequest.CoordinatorRequest.types());
-        requests.add(WriteCheck.CAPABILITY);
-        requests.add(OffsetGaps.CAPABILITY);
+        requests.add(Capability.WRITE_CHECK.listed());
+        requests.add(Capability.OFFSET_GAP.listed());
         for (int node : List.of(1, 2)) {
             cluster.state.seed(new StateRecord(
                     new RecordKey.Heartbeat(node),

@@ -50,4 +50,27 @@ final class OlderDaemonsTest {
         assertThat(adapted.check().config()).containsOnlyKeys("source.profile");
         assertThat(adapted.edition()).isEqualTo(Editions.WITHOUT_ROUNDS);
     }
+
+    private CreatePlan with(String key, String value) {
+        return new CreatePlan("west", Map.of("source.profile", "west", key, value), plan.includes(), plan.excludes());
+    }
+
+    @Test
+    void aDispensableSettingIsOmittedWithoutChangingTheEdition() {
+        heartbeat(1, 1, "ReadinessRequest");
+        CreatePlan adapted = with("salvage.scope", "unreplicated").forDaemonsOf(view, stamp.nowMs());
+        assertThat(adapted.config()).containsOnlyKeys("source.profile");
+        assertThat(adapted.edition()).isEqualTo(Editions.CURRENT);
+    }
+
+    @Test
+    void aNewerItemOfAKnownSettingIsRejected() {
+        heartbeat(1, 1, "ReadinessRequest");
+        assertThat(with("check.dismissed", "quotas")
+                        .decideWithinLimits(view, stamp)
+                        .records())
+                .isNotEmpty();
+        assertThatThrownBy(() -> with("check.dismissed", "quotas,topics").decideWithinLimits(view, stamp))
+                .hasMessageContaining("the item topics of check.dismissed is unknown");
+    }
 }

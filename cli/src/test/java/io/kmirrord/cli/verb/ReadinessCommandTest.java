@@ -11,13 +11,13 @@ import io.kmirrord.cli.fake.Surveys;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.report.ReadinessReport;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.codec.ReadinessCodec;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.view.BridgeCondition;
@@ -54,7 +54,7 @@ final class ReadinessCommandTest {
     private final Map<String, String> problems = new HashMap<>();
     private final List<Rehearsal.Fault> faults = new ArrayList<>();
     private final List<String> capabilities =
-            new ArrayList<>(List.of(Rehearsal.CAPABILITY, OffsetGaps.CAPABILITY, "ReadinessRequest"));
+            new ArrayList<>(List.of(Capability.REHEARSAL.listed(), Capability.OFFSET_GAP.listed(), "ReadinessRequest"));
     private boolean rehearses = true;
     private long beat = 2;
 
@@ -345,7 +345,7 @@ final class ReadinessCommandTest {
     void onlyADaemonWithoutTheCapabilityIsCalledOlder() {
         rehearses = false;
         assertThat(cluster.run("check", "west", "--timeout", "1s").out()).contains(Risk.NOT_REHEARSED.text());
-        capabilities.remove(Rehearsal.CAPABILITY);
+        capabilities.remove(Capability.REHEARSAL.listed());
         assertThat(check(ExitCode.OK, ExitCode.PARTIAL)).contains(Risk.OLDER_DAEMONS.text());
         assertThat(cluster.run("describe", "west").out()).contains("is healthy");
         assertThat(cluster.run("config", "west", "--set", "check.dismissed=topics")

@@ -9,6 +9,7 @@ import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -101,7 +102,7 @@ final class VerbFixture {
                                 FakeCluster.NOW_MS,
                                 "",
                                 null,
-                                List.of(Rehearsal.CAPABILITY),
+                                List.of(Capability.REHEARSAL.listed()),
                                 Map.of(),
                                 List.of(),
                                 List.of(),

@@ -15,11 +15,12 @@ import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.DestinationClient;
 import io.kmirrord.statemachine.codec.RecordSize;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.OrderSetting;
 import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoveryProblem;
 import io.kmirrord.statemachine.view.RecoverySets;
@@ -171,7 +172,6 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
 
     /** An older daemon would stop its partitions without the rewind, and an older bridge ignores cleaner limits. */
     private void checkNodes() {
-        String type = DaemonRequest.ConsistentFailover.class.getSimpleName();
         Set<Integer> brokers =
                 LogScanner.response(
                                 Journal.DESTINATION,
@@ -182,7 +182,7 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
         calls.state().read(StateView::heartbeats).forEach((node, heartbeat) -> {
             if (brokers.contains(node)
                     && heartbeat.bridgeLinked()
-                    && !heartbeat.requests().contains(type)) {
+                    && !DaemonSupport.has(heartbeat, Capability.CONSISTENT_FAILOVER)) {
                 // Not final: a daemon that has just started has not queried its bridge yet.
                 throw new NoAnswerException("the daemon or the storage bridge on node " + node
                         + " does not support a consistent failover; upgrade both");

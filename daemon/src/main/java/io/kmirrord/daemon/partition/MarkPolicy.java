@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.partition;
 
-import io.kmirrord.bridge.timers.LongTimers;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.MarkSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.BadPatternException;
 import io.kmirrord.statetopic.TopicPatterns;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,9 +22,6 @@ import org.slf4j.LoggerFactory;
 /** The topics whose stops are to omit the mark, and whether all daemons support that. Thread-safe. */
 final class MarkPolicy {
     private static final Logger LOG = LoggerFactory.getLogger(MarkPolicy.class);
-
-    /** The last heartbeat of a removed node remains. Generous, because it compares the clocks of two hosts. */
-    private static final Duration GONE_AFTER = LongTimers.of(Duration.ofHours(1));
 
     private record Selection(boolean stateLogs, TopicPatterns topics, TopicNames names) {}
 
@@ -46,13 +43,13 @@ final class MarkPolicy {
         }
         olderDaemonUntilMs = view.heartbeats().values().stream()
                 .filter(MarkPolicy::isOlder)
-                .mapToLong(heartbeat -> heartbeat.atMs() + GONE_AFTER.toMillis())
+                .mapToLong(DaemonSupport::goneAtMs)
                 .max()
                 .orElse(Long.MIN_VALUE);
     }
 
     private static boolean isOlder(RecordValue.Heartbeat heartbeat) {
-        return !heartbeat.requests().contains(MarkSettings.CAPABILITY);
+        return !DaemonSupport.has(heartbeat, Capability.UNMARKED_STOPS);
     }
 
     /** Applies a mirror's settings; empty if the mirror is deleted or its settings are unusable, so that its stops write the mark. */

@@ -8,12 +8,12 @@ import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Touch;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.Activity;
 import io.kmirrord.statetopic.PartitionProgress;
-import io.kmirrord.statetopic.ProgressNeed;
 import io.kmirrord.statetopic.ProgressWriter;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateTopicConfig;
@@ -144,7 +144,14 @@ final class SimulatedDaemon implements AutoCloseable {
         write(List.of(new StateRecord(
                 new RecordKey.Heartbeat(node),
                 StateValues.heartbeat(
-                        nowMs, "localhost", "simulated", true, nowMs, "", null, List.of(ProgressNeed.SNAPSHOTS)))));
+                        nowMs,
+                        "localhost",
+                        "simulated",
+                        true,
+                        nowMs,
+                        "",
+                        null,
+                        List.of(Capability.PROGRESS_SNAPSHOTS.listed())))));
     }
 
     private void report() {

@@ -11,8 +11,6 @@ import java.util.List;
  * @param topics names and RE2 patterns of further topics
  */
 public record MarkSettings(boolean stateLogs, List<String> topics) {
-    /** Listed among the requests of a heartbeat by daemons that can continue a stop without the mark. */
-    public static final String CAPABILITY = "UnmarkedStops";
 
     public static final String TOPICS = "unmarked.topics";
 

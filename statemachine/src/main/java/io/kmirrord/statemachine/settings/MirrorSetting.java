@@ -8,6 +8,7 @@ import io.kmirrord.statemachine.decision.CutLimits;
 import io.kmirrord.statemachine.decision.RetryPolicy;
 import io.kmirrord.statemachine.settings.ConfigSettings.OnShrink;
 import io.kmirrord.statemachine.settings.MirrorSettings.OnSourceDelete;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,19 +24,21 @@ public final class MirrorSetting {
             "",
             Names::profile,
             "Name of the [source profile](sources.md) on the daemons' hosts. Set by `create --source NAME`");
-    static final Setting<List<String>> SOURCE_BOOTSTRAP = TABLE.optional(
-            SourceSettings.BOOTSTRAP,
-            List.of(),
-            SourceSettings::endpoints,
-            "Alternative to a profile: brokers of a plaintext source as comma-separated `host:port` or `[v6]:port` entries."
-                    + " Set by `create --source HOST:PORT`; daemons reject it by default, see `sources.unlisted.allowed`");
-    static final Setting<String> SOURCE_ADDRESS_MAP = TABLE.optional(
-            "source.address.map",
-            "",
-            SourceSettings::addresses,
-            "Used with `source.bootstrap.servers` when the source brokers advertise addresses that the"
-                    + " destination cannot reach, for example behind NAT or a tunnel: comma-separated"
-                    + " `advertised:port=reachable:port` entries");
+    static final Setting<List<String>> SOURCE_BOOTSTRAP = TABLE.list()
+            .optional(
+                    SourceSettings.BOOTSTRAP,
+                    List.of(),
+                    SourceSettings::endpoints,
+                    "Alternative to a profile: brokers of a plaintext source as comma-separated `host:port` or `[v6]:port` entries."
+                            + " Set by `create --source HOST:PORT`; daemons reject it by default, see `sources.unlisted.allowed`");
+    static final Setting<String> SOURCE_ADDRESS_MAP = TABLE.list()
+            .optional(
+                    "source.address.map",
+                    "",
+                    SourceSettings::addresses,
+                    "Used with `source.bootstrap.servers` when the source brokers advertise addresses that the"
+                            + " destination cannot reach, for example behind NAT or a tunnel: comma-separated"
+                            + " `advertised:port=reachable:port` entries");
     static final Setting<String> TOPIC_PREFIX = TABLE.optional(
             TopicNames.PREFIX,
             "",
@@ -61,13 +64,14 @@ public final class MirrorSetting {
             0,
             1L << 40,
             "Maximum fetch throughput of the mirror, per daemon; `0` means no [limit](daemon.md#limits)");
-    static final Setting<Long> FETCH_INTERVAL = TABLE.number(
-            MirrorSettings.FETCH_INTERVAL,
-            100,
-            0,
-            1_000,
-            "Interval between the [rounds](daemon.md#rounds) in which new records are replicated. It saves CPU time and adds"
-                    + " to the RPO; `0` replicates immediately. [Older mirrors](reference/upgrade-notes.md#050) default to `0`");
+    static final Setting<Long> FETCH_INTERVAL = TABLE.dispensableSince(Capability.FETCH_ROUNDS)
+            .number(
+                    MirrorSettings.FETCH_INTERVAL,
+                    100,
+                    0,
+                    1_000,
+                    "Interval between the [rounds](daemon.md#rounds) in which new records are replicated. It saves CPU time and adds"
+                            + " to the RPO; `0` replicates immediately. [Older mirrors](reference/upgrade-notes.md#050) default to `0`");
 
     static final Setting<Integer> REPLICATION_FACTOR = TABLE.integer(
             "replication.factor",
@@ -77,12 +81,13 @@ public final class MirrorSetting {
             "Replication factor of topics created on the destination; `-1` uses the destination's"
                     + " `default.replication.factor`. If it is not set, the mirror uses the source topic's"
                     + " if that is higher, up to the number of brokers");
-    static final Setting<Set<Integer>> IGNORED_NODES = TABLE.optional(
-            MirrorSettings.IGNORED_NODES,
-            Set.of(),
-            MirrorSettings::nodeIds,
-            "Comma-separated ids of destination nodes that do not delay starts, new topics and new partitions"
-                    + " [while they are down](daemon.md#destination-nodes-that-are-down)");
+    static final Setting<Set<Integer>> IGNORED_NODES = TABLE.list()
+            .optional(
+                    MirrorSettings.IGNORED_NODES,
+                    Set.of(),
+                    MirrorSettings::nodeIds,
+                    "Comma-separated ids of destination nodes that do not delay starts, new topics and new partitions"
+                            + " [while they are down](daemon.md#destination-nodes-that-are-down)");
     static final Setting<Long> MAX_CUT_RECORDS = TABLE.number(
             "max.cut.records",
             100_000,
@@ -95,10 +100,11 @@ public final class MirrorSetting {
             0,
             Long.MAX_VALUE,
             "Maximum number of bytes that a start truncates from a partition without `--confirm-cut`");
-    static final Setting<CutLimits.SalvageScope> SALVAGE_SCOPE = TABLE.choice(
-            MirrorSettings.SALVAGE_SCOPE,
-            CutLimits.SalvageScope.ALL,
-            "Records that are salvaged before a compacted partition is replicated from scratch: `all`, or only the `unreplicated` ones, which the source lacks");
+    static final Setting<CutLimits.SalvageScope> SALVAGE_SCOPE = TABLE.dispensableSince(Capability.SALVAGE_SCOPE)
+            .choice(
+                    MirrorSettings.SALVAGE_SCOPE,
+                    CutLimits.SalvageScope.ALL,
+                    "Records that are salvaged before a compacted partition is replicated from scratch: `all`, or only the `unreplicated` ones, which the source lacks");
     static final Setting<OnGap> ON_GAP = TABLE.choice(
             "on.gap",
             OnGap.CONTINUE,
@@ -121,11 +127,12 @@ public final class MirrorSetting {
                     + " Kafka: 1000 to 2000000000, or 0 for none");
     static final Setting<Boolean> UNMARKED_STATE_LOGS = TABLE.flag(
             "unmarked.state.logs", true, "Whether a stop omits the mark in [state logs](applications.md#state-logs)");
-    static final Setting<List<String>> UNMARKED_TOPICS = TABLE.optional(
-            MarkSettings.TOPICS,
-            List.of(),
-            MarkSettings::list,
-            "Further topics whose stops omit the mark: names on either cluster and RE2 patterns, comma-separated");
+    static final Setting<List<String>> UNMARKED_TOPICS = TABLE.list()
+            .optional(
+                    MarkSettings.TOPICS,
+                    List.of(),
+                    MarkSettings::list,
+                    "Further topics whose stops omit the mark: names on either cluster and RE2 patterns, comma-separated");
     static final Setting<Boolean> SUPPORT_UNCLEAN_ELECTION = TABLE.flag(
             "mirror.support.unclean.leader.election",
             false,
@@ -151,17 +158,19 @@ public final class MirrorSetting {
             1_000_000,
             "Number of automatic retries, after which a FAILED partition waits for `mirrorctl recover`");
 
-    static final Setting<List<String>> GROUPS_INCLUDE = TABLE.text(
-            "groups.include",
-            ".*",
-            GroupSettings::list,
-            "[Consumer groups](consumer-groups.md) whose offsets are synced: comma-separated group ids and"
-                    + " RE2 patterns that match the whole id");
-    static final Setting<List<String>> GROUPS_EXCLUDE = TABLE.optional(
-            "groups.exclude",
-            List.of(),
-            GroupSettings::list,
-            "Consumer groups to exclude, in the same format; takes precedence over `groups.include`");
+    static final Setting<List<String>> GROUPS_INCLUDE = TABLE.list()
+            .text(
+                    "groups.include",
+                    ".*",
+                    GroupSettings::list,
+                    "[Consumer groups](consumer-groups.md) whose offsets are synced: comma-separated group ids and"
+                            + " RE2 patterns that match the whole id");
+    static final Setting<List<String>> GROUPS_EXCLUDE = TABLE.list()
+            .optional(
+                    "groups.exclude",
+                    List.of(),
+                    GroupSettings::list,
+                    "Consumer groups to exclude, in the same format; takes precedence over `groups.include`");
     static final Setting<Long> GROUPS_INTERVAL = TABLE.number(
             "groups.sync.interval.ms",
             10_000,
@@ -176,16 +185,18 @@ public final class MirrorSetting {
             "Whether [group configs](consumer-groups.md#group-configs) are synced and compared");
     static final Setting<Map<String, String>> TOPIC_CONFIG =
             TABLE.prefixed("topic.config.", "Overrides the [topic config](topic-configs.md) KEY on the destination");
-    static final Setting<Set<String>> TOPIC_PROPERTIES_EXCLUDE = TABLE.optional(
-            "topic.properties.exclude",
-            Set.of(),
-            ConfigSettings::keys,
-            "Additional topic configs that are not synced, comma-separated");
-    static final Setting<ExcludedUsers> USERS_EXCLUDE = TABLE.optional(
-            "users.exclude",
-            ExcludedUsers.NONE,
-            ExcludedUsers::parse,
-            "SCRAM users that the destination may lack, comma-separated, or `*` for all");
+    static final Setting<Set<String>> TOPIC_PROPERTIES_EXCLUDE = TABLE.list()
+            .optional(
+                    "topic.properties.exclude",
+                    Set.of(),
+                    ConfigSettings::keys,
+                    "Additional topic configs that are not synced, comma-separated");
+    static final Setting<ExcludedUsers> USERS_EXCLUDE = TABLE.list()
+            .optional(
+                    "users.exclude",
+                    ExcludedUsers.NONE,
+                    ExcludedUsers::parse,
+                    "SCRAM users that the destination may lack, comma-separated, or `*` for all");
     static final Setting<Long> CONFIGS_INTERVAL =
             TABLE.number("configs.sync.interval.ms", 30_000, 100, DAY_MS, "Interval between topic config syncs");
     static final Setting<OnShrink> ON_SOURCE_SHRINK = TABLE.choice(
@@ -202,10 +213,11 @@ public final class MirrorSetting {
 
     static final Setting<Boolean> ACLS_ENABLED =
             TABLE.flag("acls.sync.enabled", false, "Whether [ACLs](acls.md) are synced");
-    static final Setting<List<AclRule>> ACLS_INCLUDE = TABLE.optional(
-            "acls.include", List.of(), AclRule::list, "ACLs to sync; required if `acls.sync.enabled` is true");
+    static final Setting<List<AclRule>> ACLS_INCLUDE = TABLE.list()
+            .optional(
+                    "acls.include", List.of(), AclRule::list, "ACLs to sync; required if `acls.sync.enabled` is true");
     static final Setting<List<AclRule>> ACLS_EXCLUDE =
-            TABLE.optional("acls.exclude", List.of(), AclRule::list, "ACLs to exclude from `acls.include`");
+            TABLE.list().optional("acls.exclude", List.of(), AclRule::list, "ACLs to exclude from `acls.include`");
     static final Setting<Long> ACLS_INTERVAL =
             TABLE.number("acls.sync.interval.ms", 60_000, 100, DAY_MS, "Interval between ACL syncs");
 
@@ -233,20 +245,46 @@ public final class MirrorSetting {
             600_000,
             "How far a consistent failover goes back without --confirm-loss. Compaction and deletions on the destination are"
                     + " delayed by at least this time");
-    static final Setting<OrderSetting> CONSISTENT_ORDER = TABLE.optional(
-            OrderSetting.KEY,
-            OrderSetting.NONE,
-            OrderSetting::parse,
-            "[Stages of topics](consistent-failover.md#order-schemas-data-and-offsets) that a consistent failover keeps in order, such as"
-                    + " `_schemas>orders,db[.].*>connect-offsets`. `>` separates stages, `,` destination topic names and RE2 patterns, and `;`"
-                    + " independent orders. A topic belongs to the stage that names it, otherwise to the first matching pattern; `.*`"
-                    + " takes only the remaining topics. A transaction belongs to the earliest stage that it writes to");
+    static final Setting<OrderSetting> CONSISTENT_ORDER = TABLE.list()
+            .optional(
+                    OrderSetting.KEY,
+                    OrderSetting.NONE,
+                    OrderSetting::parse,
+                    "[Stages of topics](consistent-failover.md#order-schemas-data-and-offsets) that a consistent failover keeps in order, such as"
+                            + " `_schemas>orders,db[.].*>connect-offsets`. `>` separates stages, `,` destination topic names and RE2 patterns, and `;`"
+                            + " independent orders. A topic belongs to the stage that names it, otherwise to the first matching pattern; `.*`"
+                            + " takes only the remaining topics. A transaction belongs to the earliest stage that it writes to");
 
-    static final Setting<List<String>> CHECK_DISMISSED = TABLE.optional(
-            Precaution.DISMISSED,
-            List.of(),
-            Precaution::parse,
-            "Items of the [readiness report](prepare.md#dismiss-an-item) whose risk you accept, comma-separated, such as `quotas,switchover`");
+    static final Setting<List<String>> CHECK_DISMISSED = TABLE.since(Capability.READINESS)
+            .optional(
+                    Precaution.DISMISSED,
+                    List.of(),
+                    Precaution::parse,
+                    "Items of the [readiness report](prepare.md#dismiss-an-item) whose risk you accept, comma-separated, such as `quotas,switchover`");
 
     private MirrorSetting() {}
+
+    /**
+     * A part of a mirror's settings that older daemons reject.
+     *
+     * @param subject for messages: the key, or an item of its value
+     */
+    public record Requirement(String key, String subject, Setting.Since since) {}
+
+    /** Returns what the daemons must support to accept these settings. The values need not be valid. */
+    public static List<Requirement> requirements(Map<String, String> config) {
+        List<Requirement> requirements = new ArrayList<>();
+        for (Setting<?> row : TABLE.rows()) {
+            if (config.containsKey(row.key())) {
+                row.since().ifPresent(since -> requirements.add(new Requirement(row.key(), row.key(), since)));
+            }
+        }
+        Precaution.dismissed(config).stream()
+                .sorted()
+                .forEach(item -> requirements.add(new Requirement(
+                        Precaution.DISMISSED,
+                        "the item " + item.word() + " of " + Precaution.DISMISSED,
+                        new Setting.Since(item.since(), false))));
+        return requirements;
+    }
 }

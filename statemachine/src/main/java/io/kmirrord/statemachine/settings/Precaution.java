@@ -11,27 +11,38 @@ import java.util.stream.Stream;
 
 /** An item of the readiness report, the most urgent first. Its {@link #word} is stored, printed and typed by operators. */
 public enum Precaution {
-    HEALTH,
-    SOURCE,
-    REHEARSAL,
-    TOPICS,
-    TRANSACTIONS,
-    ORDER,
-    ACLS,
-    USERS,
-    STATE_LOGS,
-    OFFSET_GAP,
-    GROUPS,
-    MIN_ISR,
-    AUTO_CREATE,
-    QUOTAS,
-    CHANGELOGS,
-    FAILBACK,
-    SWITCHOVER,
-    DRILL;
+    HEALTH(Capability.READINESS),
+    SOURCE(Capability.REHEARSAL),
+    REHEARSAL(Capability.REHEARSAL),
+    TOPICS(Capability.FORGOTTEN_TOPICS_ITEM),
+    TRANSACTIONS(Capability.READINESS),
+    ORDER(Capability.READINESS),
+    ACLS(Capability.READINESS),
+    USERS(Capability.READINESS),
+    STATE_LOGS(Capability.READINESS),
+    OFFSET_GAP(Capability.READINESS),
+    GROUPS(Capability.READINESS),
+    MIN_ISR(Capability.READINESS),
+    AUTO_CREATE(Capability.READINESS),
+    QUOTAS(Capability.READINESS),
+    CHANGELOGS(Capability.READINESS),
+    FAILBACK(Capability.READINESS),
+    SWITCHOVER(Capability.READINESS),
+    DRILL(Capability.READINESS);
 
     /** The mirror setting that lists the items whose risk the operator accepts. */
     public static final String DISMISSED = "check.dismissed";
+
+    private final Capability since;
+
+    Precaution(Capability since) {
+        this.since = since;
+    }
+
+    /** Returns the capability of the daemons that know this item. Older ones reject it in {@link #DISMISSED}. */
+    public Capability since() {
+        return since;
+    }
 
     /** Returns the name for operators, such as {@code min-isr}. */
     public String word() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.settings;
 
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -10,7 +11,31 @@ import java.util.function.Function;
  * @param byDefault value that applies if none is set, as it would be written; empty if there is none
  * @param accepted range or choices; empty if the meaning says it
  * @param meaning for the guide, in Markdown
+ * @param form how the value is written
+ * @param since the daemons that know a mirror setting; empty if all do
  * @param reading gets the value from a reader, or the default
  */
 public record Setting<T>(
-        String key, String byDefault, String accepted, String meaning, Function<SettingsReader, T> reading) {}
+        String key,
+        String byDefault,
+        String accepted,
+        String meaning,
+        Form form,
+        Optional<Since> since,
+        Function<SettingsReader, T> reading) {
+    /** How a value is written. */
+    public enum Form {
+        TEXT,
+        /** Case-insensitive, and stored in lower case. */
+        WORD,
+        /** Grows with the number of topics, groups or nodes, and may therefore be long. */
+        LIST
+    }
+
+    /**
+     * The capability without which a daemon rejects a setting, and stops replicating its mirror.
+     *
+     * @param dispensable whether a reverse mirror is created without the setting if a daemon lacks the capability
+     */
+    public record Since(Capability capability, boolean dispensable) {}
+}

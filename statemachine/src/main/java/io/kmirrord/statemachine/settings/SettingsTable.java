@@ -4,6 +4,7 @@ package io.kmirrord.statemachine.settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -11,7 +12,39 @@ import java.util.function.Function;
  * Rows are added while the class that declares them is loaded, and never later.
  */
 public final class SettingsTable {
-    private final List<Setting<?>> rows = new ArrayList<>();
+    private final List<Setting<?>> rows;
+    private final Setting.Form form;
+    private final Optional<Setting.Since> since;
+
+    /** Creates an empty table. */
+    public SettingsTable() {
+        this(new ArrayList<>(), Setting.Form.TEXT, Optional.empty());
+    }
+
+    private SettingsTable(List<Setting<?>> rows, Setting.Form form, Optional<Setting.Since> since) {
+        this.rows = rows;
+        this.form = form;
+        this.since = since;
+    }
+
+    /** Returns a view of this table that adds a setting whose value is a list. */
+    SettingsTable list() {
+        return new SettingsTable(rows, Setting.Form.LIST, since);
+    }
+
+    /** Returns a view of this table that adds a setting which only daemons with a capability know. */
+    SettingsTable since(Capability capability) {
+        return new SettingsTable(rows, form, Optional.of(new Setting.Since(capability, false)));
+    }
+
+    /** As {@link #since}, for a setting that a reverse mirror can safely do without. */
+    SettingsTable dispensableSince(Capability capability) {
+        return new SettingsTable(rows, form, Optional.of(new Setting.Since(capability, true)));
+    }
+
+    private SettingsTable word() {
+        return new SettingsTable(rows, Setting.Form.WORD, since);
+    }
 
     /** An integer between two inclusive bounds. */
     public Setting<Long> number(String key, long byDefault, long min, long max, String meaning) {
@@ -30,18 +63,23 @@ public final class SettingsTable {
 
     /** Either {@code true} or {@code false}. */
     public Setting<Boolean> flag(String key, boolean byDefault, String meaning) {
-        return add(key, Boolean.toString(byDefault), "true, false", meaning, reader -> reader.flag(key, byDefault));
+        return word().add(
+                        key,
+                        Boolean.toString(byDefault),
+                        "true, false",
+                        meaning,
+                        reader -> reader.flag(key, byDefault));
     }
 
     /** One of the constants of a type. */
     public <E extends Enum<E>> Setting<E> choice(String key, E byDefault, String meaning) {
         Class<E> type = byDefault.getDeclaringClass();
-        return add(
-                key,
-                Choices.word(byDefault),
-                Choices.words(type),
-                meaning,
-                reader -> reader.optional(key, byDefault, text -> Choices.of(text, type)));
+        return word().add(
+                        key,
+                        Choices.word(byDefault),
+                        Choices.words(type),
+                        meaning,
+                        reader -> reader.optional(key, byDefault, text -> Choices.of(text, type)));
     }
 
     /** A text with a default. The parser throws IllegalArgumentException with the accepted values. */
@@ -70,9 +108,14 @@ public final class SettingsTable {
         return List.copyOf(rows);
     }
 
+    /** Returns whether a key is that of a row with a form. */
+    public boolean hasForm(String key, Setting.Form wanted) {
+        return rows.stream().anyMatch(row -> row.key().equals(key) && row.form() == wanted);
+    }
+
     private <T> Setting<T> add(
             String key, String byDefault, String accepted, String meaning, Function<SettingsReader, T> reading) {
-        Setting<T> setting = new Setting<>(key, byDefault, accepted, meaning, reading);
+        Setting<T> setting = new Setting<>(key, byDefault, accepted, meaning, form, since, reading);
         rows.add(setting);
         return setting;
     }

@@ -4,29 +4,14 @@ package io.kmirrord.statemachine.settings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The spelling in which the settings of a mirror are stored. Daemons of earlier releases accept only this spelling, and
  * they read the state topic during a rolling upgrade. Pure.
  */
 public final class Spelling {
-    /** Keys whose values are case-insensitive words. */
-    private static final Set<String> WORDS = Stream.concat(
-                    Stream.of(
-                                    MirrorSetting.ON_GAP,
-                                    MirrorSetting.ON_LONG_PAUSE,
-                                    MirrorSetting.SALVAGE_SCOPE,
-                                    MirrorSetting.ON_SOURCE_DELETE,
-                                    MirrorSetting.ON_SOURCE_SHRINK,
-                                    MirrorSetting.SUPPORT_UNCLEAN_ELECTION,
-                                    MirrorSetting.ACLS_ENABLED)
-                            .map(Setting::key),
-                    Stream.of(TopicConfigValues.PREFIX + ConfigSettings.REMOTE_STORAGE))
-            .collect(Collectors.toUnmodifiableSet());
+    private static final String REMOTE_STORAGE = TopicConfigValues.PREFIX + ConfigSettings.REMOTE_STORAGE;
 
     private Spelling() {}
 
@@ -37,7 +22,8 @@ public final class Spelling {
             if (key.equals(SourceSettings.BOOTSTRAP) && value.contains("://")) {
                 return withoutListeners(value);
             }
-            return WORDS.contains(key) ? value.toLowerCase(Locale.ROOT) : value;
+            boolean word = key.equals(REMOTE_STORAGE) || MirrorSetting.TABLE.hasForm(key, Setting.Form.WORD);
+            return word ? value.toLowerCase(Locale.ROOT) : value;
         });
         return canonical;
     }

@@ -215,8 +215,6 @@ public sealed interface DaemonRequest extends RecordValue {
      * @param mirroredEnds by topic id and partition, the offset below which an open transaction is a mirrored one
      */
     record WriteCheck(int nodeId, Map<UUID, Map<Integer, Long>> mirroredEnds, long expiresMs) implements NodeRequest {
-        /** Listed among the requests of a heartbeat by a daemon that serves it. */
-        public static final String CAPABILITY = "WriteCheck";
 
         public WriteCheck {
             mirroredEnds = Map.copyOf(mirroredEnds);

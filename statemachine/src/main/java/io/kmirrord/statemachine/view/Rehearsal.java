@@ -10,8 +10,6 @@ import java.util.List;
  * @param requestIds of the recent readiness requests that the daemon had read when the rehearsal started
  */
 public record Rehearsal(List<String> requestIds, List<Fault> faults) {
-    /** Listed among the requests of a heartbeat by a daemon that rehearses. */
-    public static final String CAPABILITY = "Rehearsal";
 
     public static final Rehearsal NONE = new Rehearsal(List.of(), List.of());
 

@@ -29,8 +29,6 @@ public record RpoLimit(
         boolean provenUntilRelease,
         boolean pending)
         implements RpoValue {
-    /** Among the requests of a heartbeat: the daemon supports RPO limits. */
-    public static final String CAPABILITY = "RpoLimit";
 
     /** Creates a limit without an automatic release. */
     public RpoLimit(UUID topicId, long generation, long attempt, long maxMs, long discontinuities, boolean proven) {

@@ -8,8 +8,6 @@ import java.util.List;
  * stop a mirror with an unknown one. Immutable. Component names are those of the JSON.
  */
 public record RpoPolicy(List<Rule> rules) implements RpoValue {
-    /** Among the requests of a heartbeat: the daemon supports pending limits and automatic releases, and reports the limits of a source. */
-    public static final String CAPABILITY = "RpoPolicy";
 
     public static final RpoPolicy NONE = new RpoPolicy(List.of());
 

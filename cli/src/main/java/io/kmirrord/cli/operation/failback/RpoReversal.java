@@ -15,6 +15,7 @@ import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RpoLimit;
@@ -156,8 +157,8 @@ public record RpoReversal(Invocation call, ClusterPair pair, Direction direction
 
     private void store(
             RpoRequests source, RpoRequests destination, Map<RpoPolicy.Rule, List<StateView.DesiredTopic>> groups) {
-        source.daemonProblem(RpoPolicy.CAPABILITY)
-                .or(() -> destination.daemonProblem(RpoPolicy.CAPABILITY))
+        source.daemonProblem(Capability.RPO_POLICY)
+                .or(() -> destination.daemonProblem(Capability.RPO_POLICY))
                 .ifPresent(problem -> {
                     throw new FailedException(problem);
                 });

@@ -38,10 +38,12 @@ import io.kmirrord.cli.report.RecoverySetsReport;
 import io.kmirrord.statemachine.assessment.Assessment;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Move;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.DaemonRequest.ConsistentFailover;
+import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
@@ -185,10 +187,12 @@ public record ConsistentRun(
 
     /** A coordinator that is down may return in time, and one that has just started lists the request in a later heartbeat. */
     private void requireSupport() {
+        Capability capability = plan.message(true, 0) instanceof ConsistentFailover
+                ? Capability.CONSISTENT_FAILOVER
+                : Capability.SCOPED_FAILOVER;
         RecordValue.Heartbeat last =
                 call.heartbeatsAtHand(destination).byNode().get(destination.coordinatorNode(mirror()));
-        if (last != null
-                && last.requests().contains(plan.message(true, 0).getClass().getSimpleName())) {
+        if (last != null && DaemonSupport.has(last, capability)) {
             // It does not matter whether that daemon is running, and finding out can take a heartbeat interval.
             return;
         }
@@ -196,7 +200,7 @@ public record ConsistentRun(
         Optional<SurveyResult.Unavailable> older = waiter(grace)
                 .until(
                         () -> new LiveSource(call)
-                                .unserved(destination, plan.message(true, 0).getClass())
+                                .unserved(destination, capability)
                                 .filter(why -> why.cause() == SurveyResult.Cause.OLDER_DAEMON),
                         Optional::isEmpty);
         if (older.isPresent()) {
@@ -363,7 +367,7 @@ public record ConsistentRun(
     private String silence() {
         return "the coordinator did not respond within " + Durations.text(timeout.toMillis())
                 + new LiveSource(call)
-                        .unserved(destination, ConsistentFailover.class)
+                        .unserved(destination, Capability.CONSISTENT_FAILOVER)
                         .filter(why -> why.cause() == SurveyResult.Cause.NO_COORDINATOR)
                         .map(why -> "; " + why.text())
                         .orElse("");

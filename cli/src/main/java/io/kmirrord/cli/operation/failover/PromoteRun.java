@@ -24,6 +24,7 @@ import io.kmirrord.cli.report.ChangeReport.Shortfall;
 import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.assessment.MoveRule;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.ComparisonCode;
@@ -133,7 +134,7 @@ public final class PromoteRun {
     /** Returns why the coordinator would ignore the request. One that is only down may return in time. */
     private Optional<String> olderCoordinator(Destination destination) {
         return new LiveSource(call)
-                .unserved(destination, PromotionCheck.class)
+                .unserved(destination, Capability.PROMOTION_CHECK)
                 .filter(why -> why.cause() == SurveyResult.Cause.OLDER_DAEMON)
                 .map(SurveyResult.Unavailable::text);
     }

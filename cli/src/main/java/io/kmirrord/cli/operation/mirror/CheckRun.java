@@ -9,7 +9,6 @@ import io.kmirrord.cli.operation.Requests;
 import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.operation.SourceCheckRequest;
 import io.kmirrord.cli.plan.CheckPlan;
-import io.kmirrord.cli.plan.DefinitionLimits;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.Waiter;
@@ -17,7 +16,6 @@ import io.kmirrord.cli.report.CheckReport;
 import io.kmirrord.cli.report.MirrorReport;
 import io.kmirrord.cli.report.ReadinessReport;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.Health;
@@ -25,9 +23,11 @@ import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.codec.ReadinessCodec;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -84,19 +84,19 @@ record CheckRun(Invocation call, Destination destination, Duration timeout) {
         boolean outage = items.values().stream().anyMatch(item -> item.risk() == Risk.SOURCE_UNAVAILABLE);
         Precaution.dismissed(plan.config()).forEach(item -> items.put(item, ReadinessItem.of(Risk.ACCEPTED)));
         ReadinessReport readiness = ReadinessReport.of(call.mirror(), items, outage);
-        List<String> older = destination.read(view -> DefinitionLimits.daemonsWithout(
-                view, OffsetGaps.CAPABILITY, call.clock().millis()));
+        List<Integer> older = destination.read(view -> DaemonSupport.nodesWithout(
+                view, Capability.OFFSET_GAP, call.clock().millis()));
         if (readiness.command() != null && !older.isEmpty()) {
             call.note(
                     "warning: before you apply the settings, upgrade the daemons on these nodes, which would stop replicating at an unknown setting: "
-                            + Texts.some(older));
+                            + Texts.some(older.stream().map(String::valueOf).toList()));
         }
         return new CheckReport(call.mirror(), source.results(), readiness, strict);
     }
 
     private Optional<Risk> unserved() {
         return new LiveSource(call)
-                .unserved(destination, DaemonRequest.ReadinessRequest.class)
+                .unserved(destination, Capability.READINESS)
                 .map(why ->
                         why.cause() == SurveyResult.Cause.OLDER_DAEMON ? Risk.OLDER_COORDINATOR : Risk.NO_COORDINATOR);
     }

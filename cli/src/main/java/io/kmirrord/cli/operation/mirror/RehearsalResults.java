@@ -8,6 +8,8 @@ import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Rehearsals;
 import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.settings.Capability;
+import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Rehearsal;
@@ -48,7 +50,7 @@ record RehearsalResults(Invocation call, Destination destination) {
             RecordValue.Heartbeat heartbeat = heartbeats.byNode().get(node);
             if (heartbeat == null || !heartbeats.problem(node).isEmpty()) {
                 seen.down().add("node " + node);
-            } else if (!heartbeat.requests().contains(Rehearsal.CAPABILITY)) {
+            } else if (!DaemonSupport.has(heartbeat, Capability.REHEARSAL)) {
                 seen.older().add("node " + node);
             } else {
                 seen.results().put(node, heartbeat.rehearsal());

@@ -20,6 +20,7 @@ import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.cli.rpo.SourceLimits;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.RpoOutcome;
@@ -164,7 +165,7 @@ public final class RpoSetRun extends RpoRun {
 
     /** Returns the principals that may now confirm; none if they were left unchanged. */
     private List<String> set(Parties parties, RpoPolicy.Rule rule, List<String> names) {
-        String capability = rule.releaseAfterMs() > 0 ? RpoPolicy.CAPABILITY : RpoLimit.CAPABILITY;
+        Capability capability = rule.releaseAfterMs() > 0 ? Capability.RPO_POLICY : Capability.RPO_LIMIT;
         Destination here = parties.destination().cluster();
         parties.source().requireDaemons(capability);
         SourceLimits present = parties.source().read(Quorum.ALL);
@@ -209,7 +210,7 @@ public final class RpoSetRun extends RpoRun {
         return limits.size() == names.size()
                 && limits.stream().allMatch(one -> one.maxMs() <= rule.maxMs())
                 && limits.stream().anyMatch(one -> one.maxMs() < rule.maxMs())
-                && parties.source().daemonProblem(RpoPolicy.CAPABILITY).isEmpty();
+                && parties.source().daemonProblem(Capability.RPO_POLICY).isEmpty();
     }
 
     /** A higher limit opens neither a leader without a confirmed time, nor one whose outage is longer still. */

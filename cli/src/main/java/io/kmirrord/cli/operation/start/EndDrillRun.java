@@ -10,7 +10,6 @@ import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.Snapshot;
-import io.kmirrord.cli.plan.DefinitionLimits;
 import io.kmirrord.cli.plan.DrillRestart;
 import io.kmirrord.cli.plan.EndDrillPlan;
 import io.kmirrord.cli.plan.FromScratch;
@@ -24,11 +23,12 @@ import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.SourceEnd;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.PreviewOutcome;
-import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
@@ -79,8 +79,10 @@ public record EndDrillRun(
     private ChangeReport end(Destination destination, Consent consent, EndDrillPlan plan, DrillRestart restart) {
         boolean supported = !plan.stopped().isEmpty()
                 && destination
-                        .read(view -> DefinitionLimits.daemonsWithout(
-                                view, Rehearsal.CAPABILITY, call.clock().millis()))
+                        .read(view -> DaemonSupport.nodesWithout(
+                                view,
+                                Capability.DRILL_END_WITHOUT_SOURCE,
+                                call.clock().millis()))
                         .isEmpty();
         if (supported && isSourceSilent(destination, restart)) {
             return withoutSource(destination, consent, plan, restart);

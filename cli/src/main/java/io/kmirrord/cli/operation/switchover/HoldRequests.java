@@ -15,7 +15,9 @@ import io.kmirrord.cli.operation.Quorum;
 import io.kmirrord.cli.operation.Requests;
 import io.kmirrord.cli.operation.failback.PairedCluster;
 import io.kmirrord.cli.progress.Waiter;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.time.Duration;
 import java.util.Collection;
@@ -118,7 +120,7 @@ public record HoldRequests(Invocation call, PairedCluster source) {
             return "the storage bridge of node " + node + " lacks the feature '" + Response.BridgeState.SWITCHOVER
                     + "'";
         }
-        return heartbeat.requests().contains(DaemonRequest.SwitchoverCheck.class.getSimpleName())
+        return DaemonSupport.has(heartbeat, Capability.SWITCHOVER)
                 ? heartbeats.problem(node)
                 : "the daemon on node " + node + " has version " + heartbeat.daemonVersion()
                         + ", which has no switchover";

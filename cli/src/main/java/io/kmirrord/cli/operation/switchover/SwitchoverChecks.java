@@ -7,6 +7,7 @@ import io.kmirrord.cli.operation.LiveSource;
 import io.kmirrord.cli.operation.MoveCheck;
 import io.kmirrord.cli.operation.Requests;
 import io.kmirrord.cli.operation.failback.PairedCluster;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.ObstacleLines;
@@ -30,7 +31,7 @@ record SwitchoverChecks(Invocation call, PairedCluster destination, boolean conf
     /** Throws NO_SWITCHOVER unless the coordinator is running and serves these checks. */
     void requireCoordinator() {
         destination
-                .change(state -> new LiveSource(call).unserved(state, DaemonRequest.SwitchoverCheck.class))
+                .change(state -> new LiveSource(call).unserved(state, Capability.SWITCHOVER))
                 .ifPresent(why -> {
                     throw CliError.NO_SWITCHOVER.with(call.mirror(), why.text());
                 });

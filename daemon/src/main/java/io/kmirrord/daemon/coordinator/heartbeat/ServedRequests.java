@@ -3,29 +3,23 @@ package io.kmirrord.daemon.coordinator.heartbeat;
 
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.shard.EventQueue;
-import io.kmirrord.daemon.sync.TieredSupport;
-import io.kmirrord.statemachine.OffsetGaps;
-import io.kmirrord.statemachine.settings.MarkSettings;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.Rehearsal;
-import io.kmirrord.statemachine.view.RpoLimit;
-import io.kmirrord.statemachine.view.RpoPolicy;
-import io.kmirrord.statetopic.ProgressNeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The request types that a heartbeat lists. A consistent failover also needs support from the local bridge. Confined to its queue. */
+/** The request types and capabilities that a heartbeat lists. A consistent failover also needs support from the local bridge. Confined to its queue. */
 final class ServedRequests {
     private static final Logger LOG = LoggerFactory.getLogger(ServedRequests.class);
-    private static final List<String> ALL = DaemonRequest.CoordinatorRequest.types();
-    private static final List<String> WITHOUT_CONSISTENT = ALL.stream()
-            .filter(type -> !type.equals(DaemonRequest.ConsistentFailover.class.getSimpleName())
-                    && !type.equals(DaemonRequest.ScopedFailover.class.getSimpleName()))
+    private static final List<String> ALL = Stream.concat(
+                    DaemonRequest.CoordinatorRequest.types().stream(), Capability.allListed().stream())
+            .distinct()
             .toList();
 
     private final EventQueue queue;
@@ -46,16 +40,13 @@ final class ServedRequests {
     }
 
     List<String> types() {
-        List<String> types = new ArrayList<>(supported ? ALL : WITHOUT_CONSISTENT);
-        types.add(ProgressNeed.SNAPSHOTS);
-        types.add(RpoLimit.CAPABILITY);
-        types.add(RpoPolicy.CAPABILITY);
-        types.add(MarkSettings.CAPABILITY);
-        types.add(OffsetGaps.CAPABILITY);
-        types.add(Rehearsal.CAPABILITY);
-        types.add(DaemonRequest.WriteCheck.CAPABILITY);
-        if (!oldBridge) {
-            types.add(TieredSupport.CAPABILITY);
+        List<String> types = new ArrayList<>(ALL);
+        if (!supported) {
+            types.remove(Capability.CONSISTENT_FAILOVER.listed());
+            types.remove(Capability.SCOPED_FAILOVER.listed());
+        }
+        if (oldBridge) {
+            types.remove(Capability.TIERED_STORAGE.listed());
         }
         return types;
     }
