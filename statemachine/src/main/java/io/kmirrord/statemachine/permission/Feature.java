@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statemachine.permission;
+
+import io.kmirrord.statemachine.settings.GroupSettings;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import java.util.EnumSet;
+import java.util.Set;
+
+/** A part of the product that needs permissions. */
+public enum Feature {
+    /** Replication, the syncs of topics, and the commands. */
+    BASIC(true),
+    GROUP_SYNC(true),
+    ACL_SYNC(true),
+    CONSISTENT_FAILOVER(true),
+    /** Classic groups have no configs, and neither has a source before Kafka 4.0. */
+    GROUP_CONFIGS(false),
+    /** Checks, comparisons and repairs without which a mirror still replicates and fails over. */
+    SAFEGUARDS(false),
+    /** Rare operations, whose permissions are granted when they are used. No mirror's settings enable it. */
+    ON_DEMAND(false);
+
+    private final boolean required;
+
+    Feature(boolean required) {
+        this.required = required;
+    }
+
+    /** Returns whether a mirror that uses the feature fails without its permissions. */
+    public boolean isRequired() {
+        return required;
+    }
+
+    /** Returns the features of a mirror with default settings, as a set that the caller may change. */
+    public static Set<Feature> defaults() {
+        return EnumSet.of(BASIC, GROUP_SYNC, GROUP_CONFIGS, SAFEGUARDS);
+    }
+
+    /** Returns the features of a mirror, as a set that the caller may change. */
+    public static Set<Feature> of(MirrorSettings settings) {
+        Set<Feature> features = EnumSet.of(BASIC, SAFEGUARDS);
+        GroupSettings groups = settings.groups();
+        if (!groups.excludes().contains(".*") && !groups.excludes().containsAll(groups.includes())) {
+            features.add(GROUP_SYNC);
+            if (groups.configs()) {
+                features.add(GROUP_CONFIGS);
+            }
+        }
+        if (settings.acls().enabled()) {
+            features.add(ACL_SYNC);
+        }
+        if (settings.consistentWindowMs() > 0) {
+            features.add(CONSISTENT_FAILOVER);
+        }
+        return features;
+    }
+}

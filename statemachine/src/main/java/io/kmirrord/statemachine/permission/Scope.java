@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statemachine.permission;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The names and features for which permissions are needed on one cluster. Immutable.
+ *
+ * @param topics names and RE2 patterns of the mirrored topics, as this cluster names them
+ * @param groups ids and RE2 patterns of the synced groups
+ */
+public record Scope(
+        String stateTopic, String progressTopic, List<String> topics, List<String> groups, Set<Feature> features) {
+    /** Follows a topic's name in the name of its recovered topic. */
+    public static final String RECOVERED = ".recovered";
+
+    /** Precedes a mirror's name in the name of its journal topic. */
+    public static final String JOURNAL = "__mirror_journal.";
+
+    public Scope {
+        topics = List.copyOf(topics);
+        groups = List.copyOf(groups);
+        features = Set.copyOf(features);
+    }
+
+    /** Returns the scope of daemons with the default names for their own topics. */
+    public static Scope of(List<String> topics, List<String> groups, Set<Feature> features) {
+        return new Scope("__mirror_state", "__mirror_progress", topics, groups, features);
+    }
+
+    /** Returns the resource that covers the transactional ids of the daemons that use a state topic. */
+    public static Resource transactionsOf(String stateTopic) {
+        return Resource.prefix(Resource.Type.TRANSACTIONAL_ID, "kmirrord-" + stateTopic + "-");
+    }
+
+    /** Returns the narrowest ACL resources that cover a target; see {@link Coverage}. */
+    public List<Resource> resources(Target target) {
+        Resource.Type type = target.type();
+        return switch (target) {
+            case STATE_TOPIC -> List.of(Resource.literal(type, stateTopic));
+            case PROGRESS_TOPIC -> List.of(Resource.literal(type, progressTopic));
+            case OWN_TRANSACTIONS -> List.of(transactionsOf(stateTopic));
+            case JOURNALS -> List.of(Resource.prefix(type, JOURNAL));
+            case TOPICS -> covering(type, topics);
+            case RECOVERED_TOPICS ->
+                covering(type, topics).stream().map(Scope::recovered).toList();
+            case GROUPS -> covering(type, groups);
+            case ALL_GROUPS, ALL_TRANSACTIONS -> List.of(Resource.literal(type, Resource.WILDCARD));
+            case OFFSETS_LOG -> List.of(Resource.literal(type, "__consumer_offsets"));
+            case TRANSACTION_LOG -> List.of(Resource.literal(type, "__transaction_state"));
+            case CLUSTER -> List.of(Resource.CLUSTER);
+        };
+    }
+
+    private static List<Resource> covering(Resource.Type type, List<String> patterns) {
+        return patterns.stream()
+                .flatMap(pattern -> Coverage.of(type, pattern).resources().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** An ACL cannot select a suffix, so a prefix stays as it is, and also covers the original topics. */
+    private static Resource recovered(Resource topics) {
+        return topics.prefixed() || topics.isWildcard()
+                ? topics
+                : Resource.literal(topics.type(), topics.name() + RECOVERED);
+    }
+}
