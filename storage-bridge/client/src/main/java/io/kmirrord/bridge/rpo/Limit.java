@@ -6,6 +6,8 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,6 +40,10 @@ public record Limit(
 
     /** Represents a value that cannot be read. It rejects writes, because a destination may rely on it. */
     public static final Limit UNREADABLE = new Limit(0, Step.ENFORCED, LOWEST_MS, "unknown", "", List.of());
+
+    /** The form in which bridges before 0.7.0 reported a principal of Strimzi's OAuth. It differs for each connection. */
+    private static final Pattern SESSION =
+            Pattern.compile("OAuthKafkaPrincipal\\((.+?), (?:groups|session): .*", Pattern.DOTALL);
 
     /** The steps of an attempt, in order. The names are stored. */
     public enum Step {
@@ -95,6 +101,20 @@ public record Limit(
 
     public Limit withPrincipals(List<String> others) {
         return new Limit(attempt, step, maxMs, mirror, destination, others, terms);
+    }
+
+    /** Returns whether a principal may confirm progress. A stored session stands for its principal. */
+    public boolean names(String principal) {
+        return principals.contains(principal)
+                || principals.stream()
+                        .flatMap(one -> ownerOfSession(one).stream())
+                        .anyMatch(principal::equals);
+    }
+
+    /** Returns the principal of a session that an earlier bridge reported instead of a principal; empty for any other name. */
+    public static Optional<String> ownerOfSession(String reported) {
+        Matcher session = SESSION.matcher(reported);
+        return session.matches() ? Optional.of(session.group(1)) : Optional.empty();
     }
 
     /** Returns whether the controller is yet to enforce it. */

@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.kafka;
 
 import io.kmirrord.bridge.kafka.HookTarget.ProduceSplit;
+import io.kmirrord.bridge.kafka.principal.ClientPrincipal;
 import io.kmirrord.bridge.kafka.rpo.RpoLeaders;
 import io.kmirrord.bridge.link.Hook;
 import io.kmirrord.bridge.wire.LowDisk;
@@ -146,7 +147,7 @@ public final class BrokerHooks implements HookTarget {
                         node.fences().rpo(), node.fences().topics(), apis.replicaManager())
                 .respond(
                         line.body(request),
-                        context.principal().toString(),
+                        ClientPrincipal.of(context.principal()),
                         StuckHighWatermark::raise,
                         ProducerStates::hasEndedTransaction);
         if (response != null) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka;
 
+import io.kmirrord.bridge.kafka.principal.ClientPrincipal;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -106,9 +107,8 @@ final class MovedClients {
         if (clientId != null && (clientId.contains(OWN_CLIENTS) || clientId.startsWith(REMOTE_METADATA_CLIENTS))) {
             return false;
         }
-        String principal = context.principal().toString();
         String listener = context.listenerName();
-        return (moved.contains(principal) && movable.allows(principal))
+        return ClientPrincipal.of(context.principal()).isIn(name -> moved.contains(name) && movable.allows(name))
                 || (moved.contains(listener) && !ownListeners.contains(listener) && movable.allows(listener));
     }
 

@@ -42,18 +42,44 @@ final class MovedClientsTest {
     })
     void theInterBrokerListenerAndOwnClientsAreNotMoved(
             String listener, String user, @Nullable String clientId, boolean moved) {
-        RequestContext context = new RequestContext(
+        RequestContext context = request(listener, new KafkaPrincipal("User", user), clientId);
+        Set<String> stored = Set.of("EXTERNAL", "INTERNAL", "TIERED", "PAYROLL", "User:app", "User:payroll");
+        MovableClients allowed = MovableClients.parse("*ternal, TIERED, User:a*");
+        assertThat(MovedClients.isMoved(context, stored, List.of("INTERNAL", "TIERED"), allowed))
+                .isEqualTo(moved);
+    }
+
+    private static RequestContext request(String listener, KafkaPrincipal principal, @Nullable String clientId) {
+        return new RequestContext(
                 new RequestHeader(ApiKeys.METADATA, (short) 13, clientId, 1),
                 "1",
                 InetAddress.getLoopbackAddress(),
-                new KafkaPrincipal("User", user),
+                principal,
                 new ListenerName(listener),
                 SecurityProtocol.PLAINTEXT,
                 ClientInformation.EMPTY,
                 false);
-        Set<String> stored = Set.of("EXTERNAL", "INTERNAL", "TIERED", "PAYROLL", "User:app", "User:payroll");
-        MovableClients allowed = MovableClients.parse("*ternal, TIERED, User:a*");
-        assertThat(MovedClients.isMoved(context, stored, List.of("INTERNAL", "TIERED"), allowed))
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "User:app, *, true",
+        "User:app, User:a*, true",
+        "User:app, User:payroll, false",
+        "Group:app, *, false",
+        "Tenant(User:app), *, true",
+        "Tenant(User:app), User:*, false"
+    })
+    void aCustomPrincipalIsMovedByTypeAndNameAndByTheFormOfEarlierBridges(
+            String stored, String allowed, boolean moved) {
+        KafkaPrincipal custom = new KafkaPrincipal("User", "app") {
+            @Override
+            public String toString() {
+                return "Tenant(" + super.toString() + ")";
+            }
+        };
+        assertThat(MovedClients.isMoved(
+                        request("EXTERNAL", custom, "shop"), Set.of(stored), List.of(), MovableClients.parse(allowed)))
                 .isEqualTo(moved);
     }
 

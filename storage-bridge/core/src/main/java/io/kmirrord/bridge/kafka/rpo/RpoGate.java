@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka.rpo;
 
+import io.kmirrord.bridge.kafka.principal.ClientPrincipal;
 import io.kmirrord.bridge.rpo.Confirmations;
 import io.kmirrord.bridge.rpo.Confirmations.Position;
 import io.kmirrord.bridge.rpo.Confirmations.Standing;
@@ -151,13 +152,13 @@ public final class RpoGate {
                 + " Only if the mirror was not failed over, `kmirrord --release-rpo` ends the limit without a daemon or state topic";
     }
 
-    Standing confirm(Confirmations from, String principal, Position position, LeaderLog log) {
+    Standing confirm(Confirmations from, ClientPrincipal principal, Position position, LeaderLog log) {
         Limited topic = topics.get(id(position.topicId()));
         if (topic == null || !topic.limit().belongsTo(from.mirror(), from.destination())) {
             return Standing.of(Status.NO_LIMIT);
         }
         Limit limit = topic.limit();
-        if (!limit.principals().contains(principal)) {
+        if (!principal.isIn(limit::names)) {
             return Standing.of(Status.WRONG_PRINCIPAL);
         }
         Admission admission = admission(id(position.topicId()), topic, position.partition(), log.leaderEpoch());

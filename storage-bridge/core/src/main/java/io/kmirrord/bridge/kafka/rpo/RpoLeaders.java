@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka.rpo;
 
+import io.kmirrord.bridge.kafka.principal.ClientPrincipal;
 import io.kmirrord.bridge.rpo.Confirmations;
 import io.kmirrord.bridge.rpo.Confirmations.Position;
 import io.kmirrord.bridge.rpo.Confirmations.Standing;
@@ -40,7 +41,7 @@ public record RpoLeaders(RpoGate gate, TopicsImage topics, ReplicaManager replic
      */
     public @Nullable AbstractResponse respond(
             AbstractRequest request,
-            String principal,
+            ClientPrincipal principal,
             Consumer<Partition> raise,
             Predicate<UnifiedLog> hadTransactions) {
         for (RawTaggedField field : request.data().unknownTaggedFields()) {
@@ -52,7 +53,7 @@ public record RpoLeaders(RpoGate gate, TopicsImage topics, ReplicaManager replic
                 OffsetForLeaderEpochResponseData data = new OffsetForLeaderEpochResponseData();
                 data.unknownTaggedFields()
                         .add(new RawTaggedField(
-                                Confirmations.TAG, new Confirmations.Receipt(principal, standings).toBytes()));
+                                Confirmations.TAG, new Confirmations.Receipt(principal.name(), standings).toBytes()));
                 return new OffsetsForLeaderEpochResponse(data);
             }
         }
@@ -71,7 +72,7 @@ public record RpoLeaders(RpoGate gate, TopicsImage topics, ReplicaManager replic
 
     private Standing confirm(
             Confirmations from,
-            String principal,
+            ClientPrincipal principal,
             Position position,
             Consumer<Partition> raise,
             Predicate<UnifiedLog> hadTransactions) {

@@ -3,6 +3,7 @@ package io.kmirrord.bridge.kafka.rpo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.bridge.kafka.principal.ClientPrincipal;
 import io.kmirrord.bridge.rpo.Confirmations;
 import io.kmirrord.bridge.rpo.Confirmations.Position;
 import io.kmirrord.bridge.rpo.Confirmations.Status;
@@ -47,7 +48,7 @@ final class DelayedResponseTest {
     private Status confirm(String principal, long offset) {
         return gate.confirm(
                         new Confirmations("west", "east", List.of()),
-                        principal,
+                        new ClientPrincipal(principal, principal),
                         new Position(ID, 0, offset, 0),
                         new RpoGate.LeaderLog(epoch, nowMs, inTransaction, LOG_END, LOG_END, () -> false))
                 .status();

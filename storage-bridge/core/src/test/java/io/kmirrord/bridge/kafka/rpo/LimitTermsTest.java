@@ -3,6 +3,7 @@ package io.kmirrord.bridge.kafka.rpo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.bridge.kafka.principal.ClientPrincipal;
 import io.kmirrord.bridge.rpo.Confirmations;
 import io.kmirrord.bridge.rpo.ConfirmedTimes;
 import io.kmirrord.bridge.rpo.Limit;
@@ -93,7 +94,7 @@ final class LimitTermsTest {
     private Confirmations.Status confirm(long offset, long logEnd) {
         return gate.confirm(
                         new Confirmations("west", "east", List.of()),
-                        "User:m",
+                        new ClientPrincipal("User:m", "User:m"),
                         new Confirmations.Position(ID, 0, offset, 0),
                         new RpoGate.LeaderLog(epoch, gate.nowMs(), false, logEnd, logEnd, () -> false))
                 .status();

@@ -3,6 +3,7 @@ package io.kmirrord.bridge.kafka.rpo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.bridge.kafka.principal.ClientPrincipal;
 import io.kmirrord.bridge.rpo.Confirmations;
 import io.kmirrord.bridge.rpo.Confirmations.Position;
 import io.kmirrord.bridge.rpo.Confirmations.Status;
@@ -16,7 +17,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The admission rule, in single cases and in seeded histories. */
 final class RpoGateTest {
@@ -52,6 +56,10 @@ final class RpoGateTest {
     }
 
     private Status confirm(Confirmations from, String principal, long offset, long logEnd) {
+        return confirm(from, new ClientPrincipal(principal, principal), offset, logEnd);
+    }
+
+    private Status confirm(Confirmations from, ClientPrincipal principal, long offset, long logEnd) {
         return gate.confirm(
                         from,
                         principal,
@@ -84,6 +92,29 @@ final class RpoGateTest {
         assertThat(confirm(1, 0)).isEqualTo(Status.UNCONFIRMED);
         assertThat(confirm(-1, 0)).isEqualTo(Status.UNCONFIRMED);
         assertThat(admits()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            User:mirror                                                              | User  | mirror   | CONFIRMED
+            User:mirror                                                              | Group | mirror   | WRONG_PRINCIPAL
+            Tenant(mirror)                                                           | User  | mirror   | CONFIRMED
+            Tenant(mirror)                                                           | User  | app      | WRONG_PRINCIPAL
+            OAuthKafkaPrincipal(User:mirror, groups: null, session: 7, token: e**Q)  | User  | mirror   | CONFIRMED
+            OAuthKafkaPrincipal(User:CN=a, O=b, session: 7, token: e**Q)             | User  | CN=a, O=b | CONFIRMED
+            OAuthKafkaPrincipal(User:CN=a, O=b, groups: [x], session: 7, token: e**) | User  | CN=a     | WRONG_PRINCIPAL
+            """)
+    void aCustomPrincipalConfirmsByTypeAndNameAndUnderTheLimitsOfEarlierBridges(
+            String stored, String type, String name, Status expected) {
+        gate = broker(LIMIT.withPrincipals(List.of(stored)), 0);
+        KafkaPrincipal custom = new KafkaPrincipal(type, name) {
+            @Override
+            public String toString() {
+                return "Tenant(" + getName() + ")";
+            }
+        };
+        assertThat(confirm(FROM, ClientPrincipal.of(custom), 0, 0)).isEqualTo(expected);
+        assertThat(admits()).isEqualTo(expected == Status.CONFIRMED);
     }
 
     @Test
@@ -127,7 +158,7 @@ final class RpoGateTest {
         load(gate, limit.toText());
         return gate.confirm(
                         FROM,
-                        MIRROR,
+                        new ClientPrincipal(MIRROR, MIRROR),
                         new Position(ID, 0, 0, 0),
                         new RpoGate.LeaderLog(epoch, nowMs, inTransaction, 0, 0, search))
                 .transactional();

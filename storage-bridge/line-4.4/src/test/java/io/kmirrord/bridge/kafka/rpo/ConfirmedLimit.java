@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka.rpo;
 
+import io.kmirrord.bridge.kafka.principal.ClientPrincipal;
 import io.kmirrord.bridge.rpo.Confirmations;
 import io.kmirrord.bridge.rpo.Limit;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ public final class ConfirmedLimit {
         UUID id = new UUID(topicId.getMostSignificantBits(), topicId.getLeastSignificantBits());
         gate.confirm(
                 new Confirmations("west", "east", List.of()),
-                "User:mirror",
+                new ClientPrincipal("User:mirror", "User:mirror"),
                 new Confirmations.Position(id, 0, 0, -1),
                 new RpoGate.LeaderLog(leaderEpoch, gate.nowMs() + 3_600_000, false, 0, 0, () -> false));
     }

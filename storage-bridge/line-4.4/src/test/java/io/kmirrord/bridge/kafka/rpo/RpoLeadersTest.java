@@ -3,9 +3,11 @@ package io.kmirrord.bridge.kafka.rpo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.bridge.kafka.principal.ClientPrincipal;
 import io.kmirrord.bridge.rpo.Confirmations;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
@@ -26,7 +28,11 @@ final class RpoLeadersTest {
         OffsetForLeaderEpochRequestData data = new OffsetForLeaderEpochRequestData();
         data.unknownTaggedFields().add(new RawTaggedField(tag, bytes));
         return new RpoLeaders(new RpoGate(() -> 0), TopicsImage.EMPTY, null)
-                .respond(new OffsetsForLeaderEpochRequest(data, (short) 4), "User:app", partition -> {}, log -> false);
+                .respond(
+                        new OffsetsForLeaderEpochRequest(data, (short) 4),
+                        new ClientPrincipal("User:app", "Session(7)"),
+                        partition -> {},
+                        log -> false);
     }
 
     @Test
@@ -38,5 +44,12 @@ final class RpoLeadersTest {
                     .as("%d bytes", length)
                     .isNull();
         }
+    }
+
+    @Test
+    void theReceiptHasTheTypeAndNameOfThePrincipal() {
+        AbstractResponse response = Objects.requireNonNull(respond(Confirmations.TAG, VALID));
+        byte[] receipt = response.data().unknownTaggedFields().get(0).data();
+        assertThat(Confirmations.Receipt.parse(receipt).principal()).isEqualTo("User:app");
     }
 }
