@@ -52,6 +52,7 @@
     <zstd-jni.version>1.6.0-3</zstd-jni.version>
     <json-schema-validator.version>1.5.1</json-schema-validator.version>
     <re2j.version>1.8</re2j.version>
+    <jose4j.version>0.9.7</jose4j.version>
     <picocli.version>4.7.7</picocli.version>
     <micrometer.version>1.17.4</micrometer.version>
     <byte-buddy.version>1.18.17</byte-buddy.version>
@@ -83,6 +84,8 @@
     <!-- For the tests of Kafka itself, which the shard "kafka" resolves at run time. -->
     <kafka-junit.version>5.13.1</kafka-junit.version>
     <mockito.version>5.20.0</mockito.version>
+    <!-- Strimzi's OAuth plugins for brokers and clients, which a test resolves at run time. -->
+    <strimzi-oauth.version>0.18.1</strimzi-oauth.version>
     <!-- The KDC of tests of Kerberos. -->
     <kerby.version>2.1.2</kerby.version>
 
@@ -206,6 +209,11 @@
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bitbucket.b_c</groupId>
+        <artifactId>jose4j</artifactId>
+        <version>${jose4j.version}</version>
       </dependency>
       <!-- Resolves broker class paths from Maven Central at run time, by Maven's own resolver and settings. -->
       <dependency>

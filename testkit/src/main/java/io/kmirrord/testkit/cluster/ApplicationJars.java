@@ -58,6 +58,17 @@ public final class ApplicationJars {
                         "io.debezium:debezium-connector-mariadb:" + Versions.property("debezium")));
     }
 
+    /** Returns Strimzi's OAuth plugins for brokers and clients, without the logging and JSON libraries that both already have. */
+    public static List<Path> strimziOAuth() {
+        String version = Versions.property("strimzi-oauth");
+        return KafkaClassPath.cached(
+                        "strimzi-oauth",
+                        List.of("io.strimzi:kafka-oauth-server:" + version, "io.strimzi:kafka-oauth-client:" + version))
+                .stream()
+                .filter(jar -> !jar.getFileName().toString().matches("(slf4j|jackson)-.*"))
+                .toList();
+    }
+
     private static Path agent(String name, String artifact) {
         return KafkaClassPath.cached(name, List.of(artifact + ":" + Versions.property(name)))
                 .get(0);
