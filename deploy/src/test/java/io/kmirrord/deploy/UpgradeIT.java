@@ -42,7 +42,8 @@ final class UpgradeIT {
                 "e9b468cbff1ca7d9077cb6257543834b6df16d7f",
                 "bea5797e4ae22e657451433a9d4ae91cbbdd154b",
                 "f10ab2653e1a76657ac8cb08bd585633b913cfc7",
-                "72530212476eb5c246b63f628836311277ef4cfa"
+                "72530212476eb5c246b63f628836311277ef4cfa",
+                "bdbdbe065a029689bbfbd637ccae40264eccdf21"
             })
     @Timeout(1800)
     void noRecordIsLostWhilePackagesAreUpgradedAndRemoved(String release) throws Exception {

@@ -174,10 +174,8 @@ final class LostRecordsTest {
 
     @Test
     void aReceiptKeepsItsFormatAndSurvivesAnUnfinishedLine() throws IOException {
-        Files.writeString(Path.of(saved().path() + ".replayed"), """
-                {"crc32c":7,"toOriginal":false,"range":{"from":3,"lme":0,"stopEpoch":9},"stop":{"firstOffsets":{"1":2},"complete":true},\
-                "records":4,"cluster":"east","target":"t","targetId":"i","targetOffset":5,"done":false,"chosen":true}
-                {"crc""");
+        String released = Files.readString(Path.of("../it/src/test/resources/releases/bdbdbe06/replay-receipt.jsonl"));
+        Files.writeString(Path.of(saved().path() + ".replayed"), released + "{\"crc");
         ReplayReceipt.Line line = new ReplayReceipt.Line(
                 7,
                 false,

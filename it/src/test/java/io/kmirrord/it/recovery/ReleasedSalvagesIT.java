@@ -41,7 +41,8 @@ final class ReleasedSalvagesIT {
                                 UpgradeIT.WITH_JOURNALS,
                                 UpgradeIT.WITH_ROUNDS,
                                 UpgradeIT.WITH_OFFSET_GAPS,
-                                UpgradeIT.WITH_RPO_LIMITS),
+                                UpgradeIT.WITH_RPO_LIMITS,
+                                UpgradeIT.WITH_DRILL_RECORDS),
                         3);
     }
 

@@ -52,6 +52,7 @@ final class UpgradeIT {
     static final String WITH_RPO_LIMITS = "bea5797e4ae22e657451433a9d4ae91cbbdd154b";
     static final String WITH_OFFSET_GAPS = "f10ab2653e1a76657ac8cb08bd585633b913cfc7";
     static final String WITH_ROUNDS = "72530212476eb5c246b63f628836311277ef4cfa";
+    static final String WITH_DRILL_RECORDS = "bdbdbe065a029689bbfbd637ccae40264eccdf21";
     private static final String PREFIX = "west.";
     private static final String MIRROR = "west";
     private static final String REJECTED = "Mirror forged cannot replicate";
@@ -148,6 +149,12 @@ final class UpgradeIT {
         upgradeBothClusters(WITH_ROUNDS, "invoices", true);
     }
 
+    @Test
+    @Timeout(1500)
+    void aDrillInProgressAlsoOutlastsTheUpgrade() throws Exception {
+        upgradeBothClusters(WITH_DRILL_RECORDS, "receipts", true);
+    }
+
     /** The destination of the limit is upgraded before its source. */
     private static void upgradeBothClusters(String commit, String topic, boolean withStoppedMirror) throws Exception {
         Release former = Release.released(commit);
@@ -172,6 +179,7 @@ final class UpgradeIT {
             limited.limit();
             HeldTopic held = HeldTopic.create(site);
             StoppedMirror stopped = withStoppedMirror ? StoppedMirror.create(source, site, former) : null;
+            DrilledMirror drilled = commit.equals(WITH_DRILL_RECORDS) ? DrilledMirror.create(source, site) : null;
 
             try (ContinuousLoad load = replicate(site, topic, "west")) {
                 upgrade(site, topic, "ok");
@@ -187,6 +195,9 @@ final class UpgradeIT {
             if (stopped != null) {
                 stopped.requireSameResultOfARetry();
                 stopped.requireCountedClientWrites();
+            }
+            if (drilled != null) {
+                drilled.end();
             }
         }
     }

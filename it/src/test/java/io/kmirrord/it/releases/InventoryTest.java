@@ -32,7 +32,7 @@ final class InventoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"888f127", "f57735e0", "e9b468cb", "bea5797e", "f10ab265", "72530212"})
+    @ValueSource(strings = {"888f127", "f57735e0", "e9b468cb", "bea5797e", "f10ab265", "72530212", "bdbdbe06"})
     void everyItemOfAReleaseStillExists(String release) throws IOException {
         List<String> withdrawn = items("888f127/withdrawn.txt");
         assertThat(items(release + "/inventory.txt"))
@@ -52,6 +52,7 @@ final class InventoryTest {
                 .doesNotContainAnyElementsOf(items("e9b468cb/inventory.txt"))
                 .doesNotContainAnyElementsOf(items("bea5797e/inventory.txt"))
                 .doesNotContainAnyElementsOf(items("f10ab265/inventory.txt"))
-                .doesNotContainAnyElementsOf(items("72530212/inventory.txt"));
+                .doesNotContainAnyElementsOf(items("72530212/inventory.txt"))
+                .doesNotContainAnyElementsOf(items("bdbdbe06/inventory.txt"));
     }
 }

@@ -40,10 +40,13 @@ import io.kmirrord.statemachine.codec.Decoded;
 import io.kmirrord.statemachine.codec.ReadinessCodec;
 import io.kmirrord.statemachine.codec.StateCodec;
 import io.kmirrord.statemachine.settings.Precaution;
+import io.kmirrord.statemachine.view.DrillEnd;
+import io.kmirrord.statemachine.view.DrillOffsets;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.ReplicaOrder;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statemachine.view.TombstoneHistory;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.codec.ExportFormat;
 import io.kmirrord.statetopic.codec.ProgressCodec;
@@ -77,6 +80,7 @@ final class StoredFormatsTest {
     private static final String FOURTH = "bea5797e";
     private static final String FIFTH = "f10ab265";
     private static final String SIXTH = "72530212";
+    private static final String SEVENTH = "bdbdbe06";
 
     private static Path sample(String release, String file) {
         return Path.of("src/test/resources/releases", release, file).toAbsolutePath();
@@ -116,7 +120,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH})
     void stateRecords(String release) throws IOException {
         StateCodec codec = new StateCodec();
         List<String> lines = Files.readAllLines(sample(release, "state-records.tsv"));
@@ -147,7 +151,9 @@ final class StoredFormatsTest {
         FIFTH + ", export-every-type.jsonl",
         FIFTH + ", export-of-a-cluster.jsonl",
         SIXTH + ", export-every-type.jsonl",
-        SIXTH + ", export-of-a-cluster.jsonl"
+        SIXTH + ", export-of-a-cluster.jsonl",
+        SEVENTH + ", export-every-type.jsonl",
+        SEVENTH + ", export-of-a-cluster.jsonl"
     })
     void stateExports(String release, String file) throws IOException {
         ExportFormat format = new ExportFormat();
@@ -166,7 +172,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH})
     void progressRecords(String release) throws IOException {
         ProgressCodec codec = new ProgressCodec();
         byte[] stored = Files.readAllBytes(sample(release, "progress.json"));
@@ -179,7 +185,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH})
     void fences(String release) throws IOException {
         List<String> stored = Files.readAllLines(sample(release, "fences.txt"));
         List<Fence> fences = stored.stream().map(Fence::parse).toList();
@@ -195,7 +201,7 @@ final class StoredFormatsTest {
 
     /** A failback replicates the marks that earlier stops left in the log. */
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH})
     void marks(String release) throws IOException {
         ByteBuf mark = Unpooled.wrappedBuffer(Files.readAllBytes(sample(release, "mark.bin")));
         List<BatchHeader> batches = RecordBatches.headers(mark);
@@ -207,7 +213,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH})
     void salvages(String release, @TempDir Path target) throws IOException {
         Path folder = sample(release, "salvage");
         Path data = folder.resolve("west/orders-0/17-12-2.log");
@@ -228,7 +234,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH})
+    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH})
     void holds(String release) throws IOException {
         List<String> stored = Files.readAllLines(sample(release, "holds.txt"));
         List<Hold> holds = stored.stream().map(Hold::parse).toList();
@@ -243,7 +249,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH})
+    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH})
     void cleanerLimitsAndKnownReplicas(String release) throws IOException {
         assertThat(CleanerLimit.parse(line(release, "cleaner-limit.txt")))
                 .isEqualTo(new CleanerLimit(new MirrorRef("west", 17), List.of(1_200L, 0L, 7L)));
@@ -253,7 +259,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FOURTH, FIFTH, SIXTH})
+    @ValueSource(strings = {FOURTH, FIFTH, SIXTH, SEVENTH})
     void rpoLimits(String release) throws IOException {
         List<String> stored = Files.readAllLines(sample(release, "rpo-limits.txt"));
         List<String> principals = List.of("User:CN=east-1,O=Shop", "User:mirror");
@@ -269,7 +275,7 @@ final class StoredFormatsTest {
 
     /** The two clusters of a limit are upgraded at different times, and a misread confirmation closes the source. */
     @ParameterizedTest
-    @ValueSource(strings = {FOURTH, FIFTH, SIXTH})
+    @ValueSource(strings = {FOURTH, FIFTH, SIXTH, SEVENTH})
     void rpoConfirmations(String release) throws IOException {
         byte[] request = Files.readAllBytes(sample(release, "rpo-confirmations.bin"));
         Confirmations sent = new Confirmations(
@@ -287,7 +293,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIFTH, SIXTH})
+    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH})
     void rpoTermsAndConfirmedTimes(String release) throws IOException {
         String stored = line(release, "rpo-terms.txt");
         assertThat(Limit.parse(stored))
@@ -301,7 +307,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIFTH, SIXTH})
+    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH})
     void offsetGaps(String release) throws IOException {
         Recorded stop = exportedStop(release, "clicks");
         assertThat(stop.isUnmarked()).isFalse();
@@ -312,7 +318,7 @@ final class StoredFormatsTest {
 
     /** No field says that the mark was omitted: the stored offset of the mark is below LMO. */
     @ParameterizedTest
-    @ValueSource(strings = {FIFTH, SIXTH})
+    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH})
     void unmarkedStops(String release) throws IOException {
         Recorded stop = exportedStop(release, "schemas");
         assertThat(stop.isUnmarked()).isTrue();
@@ -320,9 +326,10 @@ final class StoredFormatsTest {
         assertThat(stop.memory().offsetGaps()).isEqualTo(OffsetGaps.NONE);
     }
 
-    @Test
-    void missedTruncations() throws IOException {
-        List<String> stored = Files.readAllLines(sample(SIXTH, "missed-truncations.txt"));
+    @ParameterizedTest
+    @ValueSource(strings = {SIXTH, SEVENTH})
+    void missedTruncations(String release) throws IOException {
+        List<String> stored = Files.readAllLines(sample(release, "missed-truncations.txt"));
         SortedMap<Integer, KnownReplicas> partitions =
                 MissedTruncationsText.addTo(KnownReplicasText.parse(stored.get(0)), stored.get(1));
         assertThat(partitions.values())
@@ -334,9 +341,10 @@ final class StoredFormatsTest {
     }
 
     /** Bridges of different releases exchange these during a rolling upgrade. */
-    @Test
-    void truncationQueries() throws IOException {
-        List<String> stored = Files.readAllLines(sample(SIXTH, "truncation-query.txt"));
+    @ParameterizedTest
+    @ValueSource(strings = {SIXTH, SEVENTH})
+    void truncationQueries(String release) throws IOException {
+        List<String> stored = Files.readAllLines(sample(release, "truncation-query.txt"));
         TruncationQuery query =
                 new TruncationQuery(TruncationQuery.Scope.PREPARE, new Truncation(new UUID(1, 2), 3, 40), 12);
         Obstacle response = new Obstacle(Obstacle.Kind.FROM_SCRATCH, "compacted up to 90");
@@ -345,23 +353,26 @@ final class StoredFormatsTest {
         assertThat(stored).containsExactly(query.toName(), response.toText());
     }
 
-    @Test
-    void divergenceProofs() throws IOException {
-        assertThat(exported(SIXTH, "export-every-type.jsonl", RecordValue.MirrorPartitionState.class))
+    @ParameterizedTest
+    @ValueSource(strings = {SIXTH, SEVENTH})
+    void divergenceProofs(String release) throws IOException {
+        assertThat(exported(release, "export-every-type.jsonl", RecordValue.MirrorPartitionState.class))
                 .extracting(partition -> partition.state().memory().continuity())
                 .contains(new Continuity(new Continuity.Proof(60, 5, 12), 2_500, 40));
     }
 
-    @Test
-    void replicaOrders() throws IOException {
-        assertThat(exported(SIXTH, "export-every-type.jsonl", ReplicaOrder.class))
+    @ParameterizedTest
+    @ValueSource(strings = {SIXTH, SEVENTH})
+    void replicaOrders(String release) throws IOException {
+        assertThat(exported(release, "export-every-type.jsonl", ReplicaOrder.class))
                 .containsExactly(
                         new ReplicaOrder("orders", List.of(1, 2, 3), List.of(2, 1, 3), List.of(3, 2, 1), 4_000));
     }
 
-    @Test
-    void readinessReports() throws IOException {
-        String stored = line(SIXTH, "readiness-item.json");
+    @ParameterizedTest
+    @ValueSource(strings = {SIXTH, SEVENTH})
+    void readinessReports(String release) throws IOException {
+        String stored = line(release, "readiness-item.json");
         ReadinessItem item = ReadinessCodec.decode(Map.of("acls", stored), Precaution.ACLS);
         assertThat(item.settings()).containsEntry("acls.sync.enabled", "true");
         requireKept(
@@ -369,6 +380,27 @@ final class StoredFormatsTest {
                 JSON.readTree(stored),
                 JSON.readTree(
                         ReadinessCodec.encode(Map.of(Precaution.ACLS, item)).get("acls")));
+    }
+
+    @Test
+    void tombstoneHistories() throws IOException {
+        assertThat(exported(SEVENTH, "export-every-type.jsonl", TombstoneHistory.class))
+                .containsExactly(new TombstoneHistory(
+                        9_000,
+                        List.of(new TombstoneHistory.Period(1_000, 3_000)),
+                        3_500,
+                        new TombstoneHistory.AfterStop(17, 2_000, true),
+                        4_000));
+    }
+
+    @Test
+    void drillRecords() throws IOException {
+        assertThat(exported(SEVENTH, "export-every-type.jsonl", DrillEnd.class))
+                .containsExactly(new DrillEnd(18, 1 << 20, true, null, 4_000));
+        assertThat(exported(SEVENTH, "export-of-a-cluster.jsonl", DrillOffsets.class))
+                .flatExtracting(DrillOffsets::groups)
+                .extracting(DrillOffsets.Saved::id, DrillOffsets.Saved::offset)
+                .containsExactly(tuple("packing", 2L));
     }
 
     private static <T> List<T> exported(String release, String file, Class<T> type) throws IOException {
@@ -399,7 +431,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {SECOND, THIRD, FOURTH, FIFTH, SIXTH})
+    @ValueSource(strings = {SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH})
     void mirrorDefinitions(String release) throws IOException {
         String stored = Files.readString(sample(release, "mirrors.yaml"));
         List<MirrorDefinition> mirrors = MirrorsFile.read("mirrors.yaml", stored, Set.of());

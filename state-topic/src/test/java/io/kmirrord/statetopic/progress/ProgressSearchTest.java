@@ -266,7 +266,7 @@ final class ProgressSearchTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"bea5797e", "f10ab265", "72530212"})
+    @ValueSource(strings = {"bea5797e", "f10ab265", "72530212", "bdbdbe06"})
     void theSnapshotOfAReleasedDaemonIsFoundByItsHeader(String commit) throws IOException {
         Path release = Path.of("../it/src/test/resources/releases", commit);
         Headers stored =
