@@ -4,6 +4,7 @@ package io.kmirrord.cli.report;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.statemachine.assessment.Cause;
 import io.kmirrord.statemachine.assessment.Consequence;
+import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.Health;
 import io.kmirrord.statemachine.assessment.MoveRule;
@@ -66,16 +67,9 @@ final class Verdict {
         Cause first = same.get(0);
         MoveTable.Entry main = first.main();
         if (!isCounted(first)) {
-            return switch (main.finding().code()) {
-                case PARTITION_FAILED -> rows.words(main).text() + " with " + main.name();
-                case NO_RECOVERY_POINT,
-                        OLD_RECOVERY_POINT,
-                        TOPIC_MISSING,
-                        DISK_LOW,
-                        BRIDGE_DEGRADED,
-                        REHEARSAL_FAILED -> main.meaning();
-                default -> rows.words(main).text();
-            };
+            FindingCode code = main.finding().code();
+            String text = code.text() == Finding.Text.SHORT ? rows.words(main).text() : main.meaning();
+            return code == FindingCode.PARTITION_FAILED ? text + " with " + main.name() : text;
         }
         String state = first.consequence() == Consequence.UNAVAILABLE ? " not available" : " different from the source";
         long named = same.stream()

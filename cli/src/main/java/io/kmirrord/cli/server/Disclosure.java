@@ -9,6 +9,7 @@ import io.kmirrord.cli.io.Json;
 import io.kmirrord.cli.operation.start.EndDrillRun;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.assessment.CommandTarget;
+import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.Reasons;
 import io.kmirrord.statemachine.settings.Commands;
@@ -18,7 +19,6 @@ import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.PreviewOutcome;
 import io.kmirrord.statemachine.view.RecoverySets;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,10 +52,6 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
                     + " operations partitions problems readiness recoveryPoint recoverySets results rpo rpoBounds scope sets topics total");
 
     private static final Set<String> SENTENCES = words("detail difference includes message note problem uncounted");
-
-    /** The findings whose text quotes the coordinator's search or a rehearsal, in every report. */
-    private static final Set<FindingCode> QUOTING =
-            EnumSet.of(FindingCode.NO_RECOVERY_POINT, FindingCode.OLD_RECOVERY_POINT, FindingCode.REHEARSAL_FAILED);
 
     private static final Set<String> SHOWN_SETTINGS =
             Set.of(SourceSettings.PROFILE, TopicNames.PREFIX, TopicNames.SOURCE_PREFIX);
@@ -135,7 +131,7 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
 
     private JsonNode text(JsonNode parent, JsonNode value) {
         return finding(parent)
-                .filter(code -> QUOTING.contains(code) || !shows(value.asText()))
+                .filter(code -> code.text() == Finding.Text.QUOTATION || !shows(value.asText()))
                 .<JsonNode>map(code -> TextNode.valueOf(
                         Reasons.of(code, parent.path("reason").asText()).meaning()))
                 .orElseGet(() -> sentences(value));

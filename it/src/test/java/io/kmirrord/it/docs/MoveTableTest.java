@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.testkit.junit.Golden;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -55,6 +56,15 @@ final class MoveTableTest {
                 "<!-- generated from MoveTable.java: run MoveTableTest with -Dgolden.update=true -->\n",
                 "<!-- end of the generated table -->\n",
                 rows.toString());
+    }
+
+    @Test
+    void theReferenceOfFindingsListsEveryCodeWithItsSeverity() throws IOException {
+        String page = Files.readString(Path.of("..", "docs", "reference", "findings.md"));
+
+        assertThat(FindingCode.values())
+                .allSatisfy(code -> assertThat(page)
+                        .contains("| " + code + " | " + code.severity().name().toLowerCase(Locale.ROOT) + " |"));
     }
 
     private static String names(String prefix, Stream<?> codes) {

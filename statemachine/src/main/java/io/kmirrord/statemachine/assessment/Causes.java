@@ -29,19 +29,6 @@ public final class Causes {
             .map(Enum::name)
             .toList();
 
-    /** Findings whose scope has the names of partitions. */
-    private static final Set<FindingCode> OF_PARTITIONS = EnumSet.of(
-            FindingCode.PARTITION_FAILED,
-            FindingCode.NOT_IN_DESIRED_STATE,
-            FindingCode.REPLICA_DIFFERS,
-            FindingCode.UNVERIFIED,
-            FindingCode.UNDER_MIN_ISR,
-            FindingCode.PAUSED,
-            FindingCode.MIN_ISR_UNKNOWN,
-            FindingCode.LAG_UNKNOWN,
-            FindingCode.LAGGING,
-            FindingCode.YIELDING);
-
     /** Rules whose stored items state figures or names that the catalogue cannot know. */
     private static final Set<MoveRule> QUOTED =
             EnumSet.of(MoveRule.MISSING, MoveRule.WIDER, MoveRule.DAMAGED, MoveRule.HARMFUL_CONFIG);
@@ -112,16 +99,15 @@ public final class Causes {
     }
 
     private Optional<String> topicOf(Finding finding, String name) {
-        if (OF_PARTITIONS.contains(finding.code())) {
-            return Optional.ofNullable(topicOfPartition.get(name));
-        }
-        return finding.code() == FindingCode.TOPIC_MISSING
-                ? Optional.of(name)
-                : item(finding, name).flatMap(Evidence::topicOf);
+        return switch (finding.code().scope()) {
+            case PARTITIONS -> Optional.ofNullable(topicOfPartition.get(name));
+            case TOPICS -> Optional.of(name);
+            case ITEMS -> item(finding, name).flatMap(Evidence::topicOf);
+        };
     }
 
     private Optional<Skipped> item(Finding finding, String name) {
-        return OF_PARTITIONS.contains(finding.code())
+        return finding.code().scope() == Finding.Scope.PARTITIONS
                 ? Optional.empty()
                 : Optional.ofNullable(items.get(new ItemKey(finding.reason(), name)));
     }

@@ -13,6 +13,48 @@ import java.util.List;
  */
 public record Finding(FindingCode code, String reason, int count, List<String> scope, long ageMs) {
 
+    /** What the names in {@link #scope} are, which decides how {@link Causes} assigns them to topics. */
+    enum Scope {
+        PARTITIONS,
+        TOPICS,
+        /** Items of a report, each of which has its own kind; also nodes, or no names at all. */
+        ITEMS
+    }
+
+    /**
+     * The report whose items are all findings of one code. Daemons store the names of subjects, so they never change.
+     *
+     * @param hasRemedies whether the text of an item replaces the code's remedy, because it has a specific command line
+     */
+    record Subject(String name, boolean hasRemedies) {
+        /** For a finding that is derived from other evidence. */
+        static final Subject NONE = of("");
+
+        static Subject of(String name) {
+            return new Subject(name, false);
+        }
+
+        static Subject withRemedies(String name) {
+            return new Subject(name, true);
+        }
+    }
+
+    /** The part of a finding that reports print in brackets, and that {@code --accept} takes. */
+    enum Name {
+        CODE,
+        REASON
+    }
+
+    /** The kind of a finding's text in reports. Where the text cannot be used, {@link FindingCode#meaning} replaces it. */
+    public enum Text {
+        /** It fits into a headline. */
+        SHORT,
+        /** It lists names, which are too long for a headline. */
+        LONG,
+        /** It quotes a daemon, so it is long, and can have names that only an administrator may see. */
+        QUOTATION
+    }
+
     public Finding {
         scope = List.copyOf(scope);
     }

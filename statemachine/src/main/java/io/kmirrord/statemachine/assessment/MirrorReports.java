@@ -24,20 +24,6 @@ public final class MirrorReports {
 
     static final String DRILL = "drill";
 
-    /** Subjects that report an unfinished operation, an RPO limit, a disk or a rehearsal, and no item that a sync skipped. */
-    static final Map<String, FindingCode> OPERATIONS = Map.ofEntries(
-            Map.entry(NodeReports.BRIDGES, FindingCode.BRIDGE_DEGRADED),
-            Map.entry(UnfinishedSwitchover.SUBJECT, FindingCode.SWITCHOVER_UNFINISHED),
-            Map.entry(DISKS, FindingCode.DISK_LOW),
-            Map.entry(DRILL, FindingCode.DRILL_RUNNING),
-            Map.entry(Rehearsals.SUBJECT, FindingCode.REHEARSAL_FAILED),
-            Map.entry(RpoEvidence.EXCEEDED, FindingCode.RPO_EXCEEDED),
-            Map.entry(RpoEvidence.RELEASED, FindingCode.RPO_RELEASED),
-            Map.entry(RpoEvidence.ORPHANED, FindingCode.RPO_ORPHANED),
-            Map.entry(RpoEvidence.AT_RISK, FindingCode.RPO_AT_RISK),
-            Map.entry(RpoEvidence.NOT_IN_FORCE, FindingCode.RPO_NOT_IN_FORCE),
-            Map.entry(DEADLINES, FindingCode.FAILBACK_DEADLINE));
-
     private MirrorReports() {}
 
     /** Returns the newest report of each subject. A switchover away from this cluster counts for the mirrors that had its topics.
@@ -105,21 +91,18 @@ public final class MirrorReports {
         return reports;
     }
 
-    /** Returns the findings about unfinished operations. */
+    /** Returns the findings that have a subject of their own, such as an unfinished operation or a full disk. */
     static List<Finding> findings(Map<String, RecordValue.SyncReport> reports) {
         Map<String, RecordValue.SyncReport> operations = new HashMap<>(reports);
-        operations.keySet().retainAll(OPERATIONS.keySet());
+        operations.keySet().removeIf(subject -> FindingCode.ofSubject(subject).isEmpty());
         return SyncFindings.ofReports(operations, false);
     }
 
-    /** Returns what to do about a finding of a mirror, as a clause. An unfinished switchover, an orphaned limit and a deadline have their own command lines. */
+    /** Returns what to do about a finding of a mirror, as a clause. The command lines that its report has take precedence. */
     public static String remedy(Finding finding, Evidence evidence, CommandTarget target) {
-        String subject = switch (finding.code()) {
-            case RPO_ORPHANED -> RpoEvidence.ORPHANED;
-            case FAILBACK_DEADLINE -> DEADLINES;
-            default -> UnfinishedSwitchover.SUBJECT;
-        };
-        String recorded = Stream.ofNullable(evidence.reports().get(subject))
+        Finding.Subject subject = finding.code().subject();
+        String recorded = Stream.ofNullable(
+                        subject.hasRemedies() ? evidence.reports().get(subject.name()) : null)
                 .flatMap(report -> report.skipped().stream())
                 .filter(item -> item.reason().equals(finding.reason()))
                 .map(Skipped::text)

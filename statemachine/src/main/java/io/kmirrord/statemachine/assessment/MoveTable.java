@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Declares what each finding and failure code means for the moves. The switches have no default, so a new code does not compile
+ * Decides what the findings of a mirror mean for the moves. The switch over failure codes has no default, so a new code does not compile
  * without an entry. Pure.
  */
 public final class MoveTable {
@@ -36,9 +36,9 @@ public final class MoveTable {
             if (rule == MoveRule.WIDER) {
                 return FailureCode.SOURCE_PARTITION_MISSING.name();
             }
-            boolean byReason =
-                    Set.of(FindingCode.PARTITION_FAILED, FindingCode.NOT_SYNCED).contains(finding.code());
-            return byReason ? finding.reason() : finding.code().name();
+            return finding.code().namedBy() == Finding.Name.REASON
+                    ? finding.reason()
+                    : finding.code().name();
         }
 
         public Health severity() {
@@ -67,27 +67,7 @@ public final class MoveTable {
 
     /** Returns the rule of a finding whose reason or failure code has no rule of its own. */
     public static MoveRule of(FindingCode code) {
-        return switch (code) {
-            case TOPIC_MISSING -> MoveRule.MISSING;
-            case REPLICA_DIFFERS -> MoveRule.DAMAGED;
-            case UNVERIFIED -> MoveRule.UNVERIFIED;
-            case PARTITION_FAILED -> MoveRule.FAILED;
-            case PAUSED -> MoveRule.PAUSED;
-            case UNDER_MIN_ISR, NOT_IN_DESIRED_STATE -> MoveRule.NOT_READY;
-            case SOURCE_UNREACHABLE -> MoveRule.NO_SOURCE;
-            case NOT_SYNCED -> MoveRule.NOT_COMPARED;
-            case BRIDGE_NOT_LINKED -> MoveRule.NO_FENCE;
-            case REHEARSAL_FAILED -> MoveRule.NO_FAILOVER;
-            case DRILL_RUNNING -> MoveRule.DRILL;
-            case SWITCHOVER_UNFINISHED -> MoveRule.HELD;
-            case FAILBACK_DEADLINE -> MoveRule.DEADLINE;
-            case WRITTEN_AT_SOURCE -> MoveRule.TWO_WRITERS;
-            case BRIDGE_DEGRADED, DAEMON_DOWN, DISK_LOW, MIN_ISR_UNKNOWN -> MoveRule.WEAKER;
-            case DISCOVERY_STALE, SYNC_STALE, SYNC_UNKNOWN -> MoveRule.STALE;
-            case LAGGING, YIELDING, LAG_UNKNOWN -> MoveRule.LAG;
-            case RPO_EXCEEDED, RPO_RELEASED, RPO_ORPHANED, RPO_AT_RISK, RPO_NOT_IN_FORCE -> MoveRule.RPO;
-            case NO_RECOVERY_POINT, OLD_RECOVERY_POINT -> MoveRule.RECOVERY_POINT;
-        };
+        return code.rule();
     }
 
     /** Returns the rule of the partitions that have failed with a code. */

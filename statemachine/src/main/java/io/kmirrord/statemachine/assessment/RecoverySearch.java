@@ -40,7 +40,7 @@ public final class RecoverySearch {
     public static Map<String, RecordValue.SyncReport> syncsOnly(Map<String, RecordValue.SyncReport> reports) {
         Map<String, RecordValue.SyncReport> syncs = new TreeMap<>(reports);
         syncs.remove(RecoveryPoint.SUBJECT);
-        syncs.keySet().removeAll(MirrorReports.OPERATIONS.keySet());
+        syncs.keySet().removeIf(subject -> FindingCode.ofSubject(subject).isPresent());
         return syncs;
     }
 

@@ -26,11 +26,6 @@ public final class RpoEvidence {
     /** Subject of the coordinator's report of the source's limits that no mirror confirms. */
     public static final String ORPHANED = "rpo-orphaned";
 
-    static final String RELEASED = "rpo-released";
-    static final String EXCEEDED = "rpo-exceeded";
-    static final String AT_RISK = "rpo-at-risk";
-    static final String NOT_IN_FORCE = "rpo-not-in-force";
-
     /** A daemon that has stopped cannot withdraw its report. */
     private static final long SILENT_MS = 60_000;
 
@@ -94,22 +89,15 @@ public final class RpoEvidence {
                 reasons.putIfAbsent(topic, limit == null ? "NOT_SET" : "OTHER_LIMIT");
             }
         });
-        reasons.forEach((topic, reason) -> items.computeIfAbsent(NOT_IN_FORCE, key -> new ArrayList<>())
+        reasons.forEach((topic, reason) -> items.computeIfAbsent(
+                        FindingCode.RPO_NOT_IN_FORCE.subject().name(), key -> new ArrayList<>())
                 .add(new Skipped("topic", topic, reason, "has an RPO limit that is not in force")));
         alarms(view, false, node -> true)
                 .getOrDefault(mirror, Map.of())
-                .forEach((topic, code) -> items.computeIfAbsent(subject(code), key -> new ArrayList<>())
+                .forEach((topic, code) -> items.computeIfAbsent(code.subject().name(), key -> new ArrayList<>())
                         .add(new Skipped("topic", topic, "ON_DESTINATION", "has unconfirmed records")));
         items.values().forEach(all -> all.removeIf(item -> !running.contains(item.name())));
         return items;
-    }
-
-    private static String subject(FindingCode code) {
-        return switch (code) {
-            case RPO_EXCEEDED -> EXCEEDED;
-            case RPO_RELEASED -> RELEASED;
-            default -> AT_RISK;
-        };
     }
 
     /** Returns the reports of some nodes about the limits that this cluster enforces, by the name of the other cluster's mirror. */

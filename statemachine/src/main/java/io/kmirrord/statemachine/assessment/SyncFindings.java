@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -74,8 +75,9 @@ final class SyncFindings {
     }
 
     private static @Nullable FindingCode code(String subject, String reason, List<Skipped> named) {
-        if (MirrorReports.OPERATIONS.containsKey(subject)) {
-            return MirrorReports.OPERATIONS.get(subject);
+        Optional<FindingCode> own = FindingCode.ofSubject(subject);
+        if (own.isPresent()) {
+            return own.get();
         }
         if (subject.equals(Coordinated.DISCOVERY)) {
             if (named.stream().anyMatch(one -> one.kind().equals("mirror"))) {

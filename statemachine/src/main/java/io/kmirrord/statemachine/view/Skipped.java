@@ -7,7 +7,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of a {@link RecordValue.SyncReport}: an item that is not synced. Immutable. Component names are those of the JSON.
+ * Any item of a {@link RecordValue.SyncReport}. Despite its name, it is not only an item that a sync skipped: it also carries full disks,
+ * drills and RPO limits. Immutable. Component names are those of the JSON.
  *
  * @param kind such as {@code group}
  * @param name of the item
