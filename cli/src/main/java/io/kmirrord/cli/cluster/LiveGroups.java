@@ -3,6 +3,7 @@ package io.kmirrord.cli.cluster;
 
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.statetopic.kafka.AnswerLimit;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,7 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
@@ -22,6 +25,7 @@ import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.slf4j.Logger;
@@ -71,35 +75,45 @@ final class LiveGroups {
                         .isEmpty())
                 .toList();
         Map<String, Set<TopicPartition>> consumed = new HashMap<>();
-        admin.describeConsumerGroups(
+        inParts(
                         ids(live, group -> group.protocol().equals("consumer")),
-                        new DescribeConsumerGroupsOptions().timeoutMs(TIMEOUT_MS))
-                .all()
-                .get()
+                        some -> admin.describeConsumerGroups(
+                                        some, new DescribeConsumerGroupsOptions().timeoutMs(TIMEOUT_MS))
+                                .all())
                 .forEach((id, group) -> group.members()
                         .forEach(member -> add(consumed, id, member.assignment().topicPartitions())));
-        admin.describeShareGroups(
-                        ids(live, LiveGroups::isShare), new DescribeShareGroupsOptions().timeoutMs(TIMEOUT_MS))
-                .all()
-                .get()
+        inParts(
+                        ids(live, LiveGroups::isShare),
+                        some -> admin.describeShareGroups(some, new DescribeShareGroupsOptions().timeoutMs(TIMEOUT_MS))
+                                .all())
                 .forEach((id, group) -> group.members()
                         .forEach(member -> add(consumed, id, member.assignment().topicPartitions())));
         // A Streams group has no such assignment, and neither has a group that is rebalancing.
-        Map<String, ListConsumerGroupOffsetsSpec> others = new HashMap<>();
-        ids(
-                        live,
-                        group -> !isShare(group)
-                                && consumed.getOrDefault(group.groupId(), Set.of())
-                                        .isEmpty())
-                .forEach(id -> others.put(id, new ListConsumerGroupOffsetsSpec()));
-        if (!others.isEmpty()) {
-            admin.listConsumerGroupOffsets(others, new ListConsumerGroupOffsetsOptions().timeoutMs(TIMEOUT_MS))
-                    .all()
-                    .get()
-                    .forEach((id, offsets) -> add(consumed, id, offsets.keySet()));
-        }
+        List<String> others = ids(
+                live,
+                group -> !isShare(group)
+                        && consumed.getOrDefault(group.groupId(), Set.of()).isEmpty());
+        inParts(
+                        others,
+                        some -> admin.listConsumerGroupOffsets(
+                                        some.stream()
+                                                .collect(Collectors.toMap(
+                                                        id -> id, id -> new ListConsumerGroupOffsetsSpec())),
+                                        new ListConsumerGroupOffsetsOptions().timeoutMs(TIMEOUT_MS))
+                                .all())
+                .forEach((id, offsets) -> add(consumed, id, offsets.keySet()));
         consumed.values().removeIf(partitions -> partitions.stream().noneMatch(one -> topics.contains(one.topic())));
         return new TreeSet<>(consumed.keySet());
+    }
+
+    private static <T> Map<String, T> inParts(
+            List<String> groups, Function<Set<String>, KafkaFuture<Map<String, T>>> request)
+            throws ExecutionException, InterruptedException {
+        Map<String, T> all = new HashMap<>();
+        for (var response : Set.copyOf(AnswerLimit.inParts(groups, request).values())) {
+            all.putAll(response.get());
+        }
+        return all;
     }
 
     private static boolean isShare(GroupListing group) {

@@ -12,6 +12,7 @@ import io.kmirrord.cli.plan.RestorePlan;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.SyncReason;
+import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Names;
@@ -20,8 +21,10 @@ import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.Editions;
+import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
@@ -95,6 +98,7 @@ public record ReverseMirror(
         TopicPatterns excludes =
                 Patterns.parse(forward.map(mirror -> excludes(direction, pairs, mirror, existing, includes, notes))
                         .orElse(List.of()));
+        forward.ifPresent(mirror -> requireFit(mirror, existing, includes, excludes, error));
         if (existing.isPresent()) {
             requireNotExcluded(direction, existing.get(), error);
             if (forward.isEmpty()) {
@@ -139,6 +143,42 @@ public record ReverseMirror(
                 Editions.ofReverse(forward.orElseThrow().definition()));
         return new ReverseMirror(
                 name, Optional.of(create), includes, excludes, new RestorePlan(name, List.of(), followed), notes);
+    }
+
+    /** The start adds the patterns to the definition. A switchover would learn only after its commit that they do not fit. */
+    private static void requireFit(
+            MirrorSnapshot forward,
+            Optional<MirrorSnapshot> existing,
+            TopicPatterns includes,
+            TopicPatterns excludes,
+            CliError error) {
+        RecordValue.Mirror base = existing.orElse(forward).definition();
+        Set<String> included = new HashSet<>(includes.texts());
+
+        Set<String> excluded = new HashSet<>(excludes.texts());
+        if (existing.isPresent()) {
+            included.addAll(base.includes());
+            excluded.addAll(base.excludes());
+        }
+        long bytes = RecordSize.of(new StateRecord(
+                new RecordKey.Mirror(forward.mirror(), 1, ""),
+                new RecordValue.Mirror(
+                        base.config(),
+                        List.copyOf(included),
+                        List.copyOf(excluded),
+                        includes.texts(),
+                        "",
+                        0,
+                        false,
+                        0,
+                        0)));
+        if (!includes.isEmpty() && bytes > RecordSize.MAX_BYTES) {
+            throw error.withRemedy(
+                    "select all topics of the mirror, so that the reverse mirror gets its patterns instead of names, or select fewer topics",
+                    forward.mirror(),
+                    "the definition of the reverse mirror would take " + bytes + " bytes; accepted: up to "
+                            + RecordSize.MAX_BYTES);
+        }
     }
 
     /** Returns the replication factor of the returned cluster's own topics, because the clusters can differ in size. */

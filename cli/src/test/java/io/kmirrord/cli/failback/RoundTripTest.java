@@ -2,6 +2,7 @@
 package io.kmirrord.cli.failback;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.facts.MirrorSnapshot;
@@ -19,11 +20,13 @@ import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import io.kmirrord.testkit.mirror.StateValues;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -361,5 +364,15 @@ final class RoundTripTest {
 
         assertThat(reverse.edition()).isEqualTo(expected);
         assertThat(reverse.config()).doesNotContainKey("fetch.interval.ms");
+    }
+
+    @Test
+    void namesThatDoNotFitIntoTheReverseMirrorAreRejectedByThePlan() {
+        IntStream.range(0, 2_000).forEach(n -> topics.add(n + "t".repeat(240)));
+        east.create("dr", west, Map.of(), ".*");
+        String[] all = topics.toArray(String[]::new);
+        assertThat(plan(east, west, all).includes().texts()).containsExactly(".*");
+        assertThatThrownBy(() -> plan(east, west, Arrays.copyOf(all, 1_999)))
+                .hasMessageContaining("the definition of the reverse mirror would take");
     }
 }

@@ -16,8 +16,8 @@ import io.kmirrord.daemon.sync.groups.GroupList;
 import io.kmirrord.daemon.sync.groups.GroupOffsets;
 import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.daemon.sync.groups.GroupType;
+import io.kmirrord.daemon.sync.groups.OffsetParts;
 import io.kmirrord.statemachine.settings.NameList;
-import io.kmirrord.statetopic.kafka.Answers;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -29,6 +29,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DeleteConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
@@ -46,8 +47,8 @@ record GroupReset(
         return new GroupReset(
                 calls.parts().groups(),
                 () -> calls.parts().commits().apply(GroupType.CONSUMER, calls.mirror()),
-                (group, partitions) -> Answers.future(
-                        admin.deleteConsumerGroupOffsets(group, partitions).all()));
+                (group, partitions) ->
+                        OffsetParts.delete(admin, group, partitions, new DeleteConsumerGroupOffsetsOptions()));
     }
 
     /**

@@ -23,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 /**
  * Sends requests to the active controller to create topics, move fences, raise leader epochs and reserve producer ids. Each call is safe to
@@ -33,6 +34,9 @@ import java.util.concurrent.Executor;
 public final class ControllerCalls {
     /** In place of a partition: all partitions of the topic, including future ones. */
     public static final int ALL_PARTITIONS = -1;
+
+    /** The bridge accepts requests of 1 MiB, and a partition takes 20 bytes. */
+    private static final int PARTITIONS_PER_REQUEST = 10_000;
 
     private final RepeatedCalls calls;
     private final MergedCalls<FenceKey, Response.FenceAdvanced> fences;
@@ -142,8 +146,13 @@ public final class ControllerCalls {
 
     /** Returns the effective limits on the local node, in the order of the partitions, as described in {@link Response.CleanerLimits}. */
     public CompletableFuture<List<Long>> cleanerLimits(List<TopicIdPartition> partitions) {
-        return calls.send(new Request.DescribeCleanerLimits(partitions), Response.CleanerLimits.class)
-                .thenApply(Response.CleanerLimits::offsets);
+        int end = Math.min(PARTITIONS_PER_REQUEST, partitions.size());
+        return calls.send(new Request.DescribeCleanerLimits(partitions.subList(0, end)), Response.CleanerLimits.class)
+                .thenCompose(first -> end == partitions.size()
+                        ? CompletableFuture.completedFuture(first.offsets())
+                        : cleanerLimits(partitions.subList(end, partitions.size()))
+                                .thenApply(rest -> Stream.concat(first.offsets().stream(), rest.stream())
+                                        .toList()));
     }
 
     /** Checks at most {@link TruncationQuery#MAX_PER_REQUEST} truncations, and returns the results in their order. Never fails. */

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
+import io.kmirrord.bridge.wire.Frames;
 import io.kmirrord.bridge.wire.MirrorRef;
 import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.bridge.wire.TopicIdPartition;
 import io.kmirrord.daemon.fake.FakeBridge;
 import io.kmirrord.protocol.Backoff;
 import java.io.IOException;
@@ -21,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests which calls are merged, retried and reported. */
@@ -164,5 +167,18 @@ final class ControllerCallsTest {
         assertThat(bridge.requests(Request.EnsureEpoch.class))
                 .extracting(Request.EnsureEpoch::minEpochs)
                 .containsExactly(Map.of(0, 9, 1, 9));
+    }
+
+    @Test
+    void theCleanerLimitsOfManyPartitionsAreReadInRequestsThatTheBridgeAccepts() {
+        bridge.rule(request -> new Response.CleanerLimits(((Request.DescribeCleanerLimits) request)
+                .partitions().stream().map(id -> (long) id.partition()).toList()));
+        List<TopicIdPartition> partitions = IntStream.range(0, 60_001)
+                .mapToObj(n -> new TopicIdPartition(TOPIC, n))
+                .toList();
+        assertThat(calls.cleanerLimits(partitions).join())
+                .isEqualTo(LongStream.range(0, 60_001).boxed().toList());
+        assertThat(bridge.requests(Request.DescribeCleanerLimits.class))
+                .allMatch(request -> Frames.encode(1, 1, request).remaining() < 1 << 20);
     }
 }

@@ -12,6 +12,7 @@ import io.kmirrord.daemon.sync.groups.GroupOffsets;
 import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.daemon.sync.groups.LogRange;
+import io.kmirrord.daemon.sync.groups.OffsetParts;
 import io.kmirrord.daemon.sync.groups.ProducerCommits;
 import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
@@ -30,9 +31,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DeleteConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -195,6 +200,62 @@ class GroupCommitsIT {
         assertThat(Poll.until(SOON, () -> places.offset("g-note", other) == 10)).isTrue();
         assertThat(places.offset("g-note", PARTITION)).isEqualTo(-1);
         assertThat(places.offset("", PARTITION)).isEqualTo(-1);
+    }
+
+    @Test
+    void wideGroupsAreCommittedReadAndRemoved() throws Exception {
+        Records.create(cluster, "wide", 40, 1);
+        // Each record repeats the group id, so that even the 40 tombstones exceed a batch.
+        String longId = "g".repeat(30_000);
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        IntStream.range(0, 40)
+                .forEach(n -> offsets.put(new TopicPartition("wide", n), new OffsetAndMetadata(0, "m".repeat(4_000))));
+        ProducerCommits commits = commits("wide");
+        commits.begin().join();
+        assertThat(commits.commit(Map.of(longId, offsets)).join().values()).isEmpty();
+        assertThat(Poll.until(SOON, () -> offsetCount(longId) == 40)).isTrue();
+        OffsetParts.delete(places.admin(), longId, offsets.keySet(), new DeleteConsumerGroupOffsetsOptions())
+                .join();
+        assertThat(offsetCount(longId)).isZero();
+
+        setBatchLimit(new AlterConfigOp(new ConfigEntry("max.message.bytes", "20000"), AlterConfigOp.OpType.SET));
+        try {
+            Map<TopicPartition, OffsetAndMetadata> plain = Map.copyOf(offsets);
+            assertThat(Poll.until(
+                            SOON,
+                            () -> places.admin()
+                                    .alterConsumerGroupOffsets("g-plain", plain)
+                                    .all()
+                                    .toCompletionStage()
+                                    .handle((done, problem) -> problem != null)
+                                    .toCompletableFuture()
+                                    .join()))
+                    .as("one request is rejected")
+                    .isTrue();
+            assertThat(commits.commit(Map.of("g-plain", offsets, "g-wide", offsets))
+                            .join())
+                    .isEmpty();
+            assertThat(Poll.until(SOON, () -> offsetCount("g-wide") == 40)).isTrue();
+            assertThat(commits.remove(Map.of("g-wide", offsets.keySet())).join())
+                    .isEmpty();
+            assertThat(Poll.until(SOON, () -> offsetCount("g-wide") == 0)).isTrue();
+        } finally {
+            setBatchLimit(new AlterConfigOp(new ConfigEntry("max.message.bytes", ""), AlterConfigOp.OpType.DELETE));
+        }
+    }
+
+    private static int offsetCount(String group) {
+        GroupOffsets read = groups().offsets(Set.of(group)).join();
+        assertThat(read.failed().values()).isEmpty();
+        return read.offsets().getOrDefault(group, Map.of()).size();
+    }
+
+    private static void setBatchLimit(AlterConfigOp change) throws Exception {
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, "__consumer_offsets");
+        places.admin()
+                .incrementalAlterConfigs(Map.of(topic, List.of(change)))
+                .all()
+                .get();
     }
 
     private static AdminGroups groups() {

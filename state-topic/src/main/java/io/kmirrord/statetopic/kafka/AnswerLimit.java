@@ -3,8 +3,14 @@ package io.kmirrord.statetopic.kafka;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.apache.kafka.clients.DefaultHostResolver;
 import org.apache.kafka.clients.HostResolver;
 import org.apache.kafka.clients.NetworkClient;
@@ -27,11 +33,38 @@ public final class AnswerLimit {
     /** Configs of 10,000 topics take about 30 MB. */
     static final int BYTES = 64 << 20;
 
+    /** Together, their responses can fill a daemon's default heap. Each costs a round trip to every coordinator. */
+    private static final int MAX_REQUESTS = 8;
+
+    private static final int MIN_GROUPS_PER_REQUEST = 10;
+
     private static final Logger LOG = LoggerFactory.getLogger(AnswerLimit.class);
     private static final String SELECTOR = "selector";
     private static final String LIMIT = "maxReceiveSize";
 
     private AnswerLimit() {}
+
+    /**
+     * Divides groups among several requests, because their sizes are unknown, and an oversized response fails all of its groups.
+     * Groups with similar names tend to have similar sizes, so they go to different requests.
+     *
+     * @param request sends a request for some of the groups, and does not block
+     * @return for each group, the result of its request
+     */
+    public static <R> Map<String, R> inParts(Collection<String> groups, Function<Set<String>, R> request) {
+        List<String> sorted = groups.stream().sorted().toList();
+        int requests = Math.min(MAX_REQUESTS, (sorted.size() + MIN_GROUPS_PER_REQUEST - 1) / MIN_GROUPS_PER_REQUEST);
+        Map<String, R> results = new HashMap<>();
+        for (int first = 0; first < requests; first++) {
+            Set<String> part = new HashSet<>();
+            for (int index = first; index < sorted.size(); index += requests) {
+                part.add(sorted.get(index));
+            }
+            R result = request.apply(part);
+            part.forEach(group -> results.put(group, result));
+        }
+        return results;
+    }
 
     /** As {@link Admin#create}. The client's thread connects immediately, so its first host lookup waits for the limit. */
     static Admin admin(Map<String, Object> properties) {

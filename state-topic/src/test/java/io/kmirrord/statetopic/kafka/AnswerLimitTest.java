@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Producer;
@@ -91,5 +93,23 @@ final class AnswerLimitTest {
                 producer.close(Duration.ZERO);
             }
         }
+    }
+
+    @Test
+    void groupsAreSpreadOverFewRequests() {
+        assertThat(AnswerLimit.inParts(List.of(), part -> part)).isEmpty();
+        assertThat(AnswerLimit.inParts(List.of("a", "b"), part -> part)).containsEntry("a", Set.of("a", "b"));
+        List<String> groups = IntStream.range(0, 10_000)
+                .mapToObj(n -> (n < 160 ? "wide-" : "narrow-") + n)
+                .toList();
+        Map<String, Set<String>> parts = AnswerLimit.inParts(groups, part -> part);
+        assertThat(groups).allMatch(group -> parts.getOrDefault(group, Set.of()).contains(group));
+        assertThat(parts.values().stream()
+                        .distinct()
+                        .map(part -> part.stream()
+                                .filter(group -> group.startsWith("wide"))
+                                .count()))
+                .hasSize(8)
+                .containsOnly(20L);
     }
 }

@@ -34,6 +34,11 @@ public final class RecordSize {
 
     private RecordSize() {}
 
+    /** Returns whether a writer accepts a record. */
+    public static boolean fits(StateRecord record) {
+        return of(fitted(record)) <= MAX_BYTES;
+    }
+
     /** Returns the bytes of a record's key and value. */
     public static long of(StateRecord record) {
         byte[] value = CODEC.encode(record.value());
@@ -134,7 +139,7 @@ public final class RecordSize {
     }
 
     /** Returns at least the bytes of a text in JSON, with its quotes and a separator. */
-    private static long bytes(String text) {
+    public static long bytes(String text) {
         return 3
                 + text.chars()
                         .mapToLong(c -> c == '"' || c == '\\' ? 2 : c >= ' ' && c < 0x7f ? 1 : 6)

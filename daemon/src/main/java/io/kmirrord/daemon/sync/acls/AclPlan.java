@@ -70,6 +70,21 @@ public record AclPlan(
                 }
             }
         }
+        List<AclBinding> unrecorded = wanted.stream()
+                .filter(acl ->
+                        !situation.here().contains(acl) || situation.memory().isOthers(acl))
+                .toList();
+        for (AclBinding acl : AclRecords.excess(situation.memory().own(), unrecorded)) {
+            wanted.remove(acl);
+            if (!situation.here().contains(acl)) {
+                missing.add(acl);
+                skipped.add(
+                        AclNotes.refused(
+                                acl,
+                                true,
+                                "its resource has more ACLs than one state record can hold; add it manually, or exclude it with acls.exclude"));
+            }
+        }
         Set<AclBinding> limited = limited(wanted, missing, skipped);
         wanted.removeAll(limited);
         AclMemory known = situation.memory();

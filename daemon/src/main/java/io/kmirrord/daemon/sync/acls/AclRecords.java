@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.acls;
 
+import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.view.Acl;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,7 +29,43 @@ final class AclRecords {
             .thenComparing(Acl::operation)
             .thenComparing(Acl::permission);
 
+    /** The JSON of an ACL without its principal and host, and that of a delay without its principal. */
+    private static final int ACL_BYTES = 80;
+
+    private static final int DELAY_BYTES = 16;
+    /** The key of a record without its resource name, and the other components. */
+    private static final int OTHER_BYTES = 1_000;
+
     private AclRecords() {}
+
+    /**
+     * Returns the new ACLs that do not fit into the record of their resource pattern, which would fail the write of all records.
+     * DENY entries get the room first.
+     */
+    static List<AclBinding> excess(Set<AclBinding> recorded, Collection<AclBinding> added) {
+        Map<ResourcePattern, Long> used = new HashMap<>();
+        Set<Map.Entry<ResourcePattern, String>> principals = new HashSet<>();
+        List<AclBinding> ordered = new ArrayList<>(recorded);
+        AclTexts.sorted(added).stream()
+                .filter(acl -> !recorded.contains(acl))
+                .sorted(Comparator.comparing(acl -> acl.entry().permissionType() != AclPermissionType.DENY))
+                .forEach(ordered::add);
+        List<AclBinding> excess = new ArrayList<>();
+        for (AclBinding acl : ordered) {
+            long principal = RecordSize.bytes(acl.entry().principal());
+            long delay =
+                    principals.add(Map.entry(acl.pattern(), acl.entry().principal())) ? DELAY_BYTES + principal : 0;
+            long bytes = used.merge(
+                    acl.pattern(),
+                    ACL_BYTES + principal + RecordSize.bytes(acl.entry().host()) + delay,
+                    Long::sum);
+            if (bytes + OTHER_BYTES + RecordSize.bytes(acl.pattern().name()) > RecordSize.MAX_BYTES
+                    && !recorded.contains(acl)) {
+                excess.add(acl);
+            }
+        }
+        return excess;
+    }
 
     /**
      * Returns the ACLs in records. ACLs that a later release wrote with values unknown to this one are omitted, so they are never removed.

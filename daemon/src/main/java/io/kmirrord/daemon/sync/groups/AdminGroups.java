@@ -5,6 +5,7 @@ import static org.apache.kafka.common.GroupType.CLASSIC;
 
 import io.kmirrord.daemon.sync.configs.AdminConfigs;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
+import io.kmirrord.statetopic.kafka.AnswerLimit;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
@@ -234,12 +235,13 @@ public final class AdminGroups implements ClusterGroups {
             Admin admin, Set<String> groups, boolean batched, ListConsumerGroupOffsetsOptions options) {
         Map<String, Map<TopicPartition, CommittedOffset>> offsets = new HashMap<>();
         Failed failed = new Failed();
-        Optional<ListConsumerGroupOffsetsResult> all =
-                batched ? Optional.of(requested(admin, groups, options)) : Optional.empty();
+        Map<String, ListConsumerGroupOffsetsResult> results =
+                batched ? AnswerLimit.inParts(groups, some -> requested(admin, some, options)) : new HashMap<>();
         return gather(
                         groups,
-                        group -> Answers.future(all.orElseGet(() -> requested(admin, Set.of(group), options))
-                                .partitionsToOffsetAndMetadata(group)),
+                        group -> Answers.future(
+                                results.computeIfAbsent(group, one -> requested(admin, Set.of(one), options))
+                                        .partitionsToOffsetAndMetadata(group)),
                         (group, answer) -> offsets.put(group, committed(answer)),
                         failed::add)
                 .thenApply(nothing -> new GroupOffsets(offsets, failed.why, failed.denied));
@@ -253,15 +255,18 @@ public final class AdminGroups implements ClusterGroups {
     }
 
     private CompletableFuture<GroupOffsets> starts(Set<String> groups) {
-        Map<String, ListShareGroupOffsetsSpec> specs = new HashMap<>();
-        groups.forEach(group -> specs.put(group, new ListShareGroupOffsetsSpec()));
+
         Map<String, Map<TopicPartition, CommittedOffset>> offsets = new HashMap<>();
         Failed failed = new Failed();
         return admin.get()
-                .thenApply(made -> made.listShareGroupOffsets(specs))
+                .thenApply(made -> AnswerLimit.inParts(
+                        groups,
+                        some -> made.listShareGroupOffsets(some.stream()
+                                .collect(Collectors.toMap(group -> group, group -> new ListShareGroupOffsetsSpec())))))
                 .thenCompose(requested -> gather(
                         groups,
-                        group -> Answers.future(requested.partitionsToOffsetInfo(group)),
+                        group -> Answers.future(
+                                Objects.requireNonNull(requested.get(group)).partitionsToOffsetInfo(group)),
                         (group, answer) -> offsets.put(group, starts(answer)),
                         failed::add))
                 .thenApply(nothing -> new GroupOffsets(offsets, failed.why, failed.denied));
@@ -319,10 +324,12 @@ public final class AdminGroups implements ClusterGroups {
         Map<String, Set<TopicPartition>> assigned = new HashMap<>();
         List<Throwable> failures = new ArrayList<>();
         return admin.get()
-                .thenApply(made -> made.describeConsumerGroups(groups).describedGroups())
+                .thenApply(made -> AnswerLimit.inParts(
+                        groups, some -> made.describeConsumerGroups(some).describedGroups()))
                 .thenCompose(requested -> gather(
                         groups,
-                        group -> Answers.future(Objects.requireNonNull(requested.get(group))),
+                        group -> Answers.future(Objects.requireNonNull(
+                                requested.getOrDefault(group, Map.of()).get(group))),
                         (group, description) -> assigned.put(
                                 group,
                                 description.members().stream()

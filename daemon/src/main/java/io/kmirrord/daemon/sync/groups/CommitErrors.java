@@ -25,12 +25,18 @@ final class CommitErrors {
             Set.of(Errors.UNKNOWN_MEMBER_ID, Errors.ILLEGAL_GENERATION, Errors.REBALANCE_IN_PROGRESS);
 
     private static final Map<Errors, String> ADVICE = Map.of(
-            Errors.GROUP_AUTHORIZATION_FAILED, "; grant the daemons' principal Read on the group",
-            Errors.TOPIC_AUTHORIZATION_FAILED, "; grant the daemons' principal Read on the topic",
-            Errors.OFFSET_METADATA_TOO_LARGE, "; raise offset.metadata.max.bytes on the destination brokers",
+            Errors.GROUP_AUTHORIZATION_FAILED,
+            "; grant the daemons' principal Read on the group",
+            Errors.TOPIC_AUTHORIZATION_FAILED,
+            "; grant the daemons' principal Read on the topic",
+            Errors.OFFSET_METADATA_TOO_LARGE,
+            "; raise offset.metadata.max.bytes on the destination brokers",
+            Errors.UNKNOWN_SERVER_ERROR,
+            "; Kafka also reports this for an offset that exceeds max.message.bytes of __consumer_offsets,"
+                    + " so check that config and the coordinator's log",
             Errors.INVALID_GROUP_ID,
-                    "; a group with an empty id cannot be synced: give its consumers a group id, then delete its"
-                            + " offsets on the source");
+            "; a group with an empty id cannot be synced: give its consumers a group id, then delete its"
+                    + " offsets on the source");
 
     private CommitErrors() {}
 

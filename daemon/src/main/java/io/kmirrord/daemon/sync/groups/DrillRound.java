@@ -15,6 +15,8 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -40,6 +43,11 @@ record DrillRound(
         Map<TopicPartition, DrillOffsets> opening,
         Map<TopicPartition, DrillOffsets> ending,
         Set<TopicPartition> starting) {
+    /** The JSON of an entry without its offset and its texts, which are ASCII. */
+    private static final long ENTRY_BYTES = 60;
+    /** The key of a record and its other components. */
+    private static final int OTHER_BYTES = 2_000;
+
     /** Returns whether a topic starts or ends a drill. The view need not have the partitions' newest states. */
     static boolean concerns(StateView view, String mirror, Set<TopicPartition> partitions) {
         return partitions.stream()
@@ -80,8 +88,12 @@ record DrillRound(
         return new RecordKey.DrillOffsets(mirror, partition.topic(), partition.partition(), type == GroupType.SHARE);
     }
 
-    /** Returns the records to write. An earlier attempt may have moved a group past the mark, so its entries stay. */
-    List<StateRecord> saved(GroupOffsets present, GroupFacts facts, boolean complete, long nowMs) {
+    /**
+     * Returns the records to write. An earlier attempt may have moved a group past the mark, so its entries stay.
+     *
+     * @param omitted receives the groups that do not fit into a partition's record, which is then incomplete
+     */
+    List<StateRecord> saved(GroupOffsets present, GroupFacts facts, boolean complete, long nowMs, Set<String> omitted) {
         Map<String, Set<String>> readers = new HashMap<>();
         present.offsets()
                 .forEach((group, offsets) -> offsets.keySet()
@@ -106,15 +118,39 @@ record DrillRound(
                                 Math.max(-1, offset.leaderEpoch()),
                                 URLEncoder.encode(offset.metadata(), StandardCharsets.UTF_8)));
             }
-            StateRecord record = new StateRecord(
-                    key(partition),
-                    new DrillOffsets(earlier.stopEpoch(), List.copyOf(groups.values()), complete, nowMs));
-            // end-drill reports a partition that has no record of its consumer groups.
-            if ((type == GroupType.CONSUMER || !groups.isEmpty()) && RecordSize.of(record) <= RecordSize.MAX_BYTES) {
-                records.add(record);
+            List<String> excess = excess(groups.values());
+            excess.forEach(id -> omitted.add(decoded(id)));
+            excess.forEach(groups::remove);
+            // end-drill reports a partition that has no complete record of its consumer groups.
+            if (type == GroupType.CONSUMER || !groups.isEmpty()) {
+                records.add(new StateRecord(
+                        key(partition),
+                        new DrillOffsets(
+                                earlier.stopEpoch(),
+                                List.copyOf(groups.values()),
+                                complete && excess.isEmpty(),
+                                nowMs)));
             }
         });
         return records;
+    }
+
+    /** Returns the ids of the largest entries, without which the others fit into a record. */
+    private static List<String> excess(Collection<DrillOffsets.Saved> entries) {
+        ToLongFunction<DrillOffsets.Saved> bytes = one -> ENTRY_BYTES
+                + Long.toString(one.offset()).length()
+                + one.id().length()
+                + one.metadata().length();
+        List<String> excess = new ArrayList<>();
+        long left = RecordSize.MAX_BYTES - OTHER_BYTES;
+        for (DrillOffsets.Saved one :
+                entries.stream().sorted(Comparator.comparingLong(bytes)).toList()) {
+            left -= bytes.applyAsLong(one);
+            if (left < 0) {
+                excess.add(one.id());
+            }
+        }
+        return excess;
     }
 
     /** The next generation does not know the truncations that a group has not followed yet. */

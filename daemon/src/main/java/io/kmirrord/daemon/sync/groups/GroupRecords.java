@@ -5,10 +5,12 @@ import io.kmirrord.daemon.sync.groups.GroupPlan.OffsetStatus;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Outcome;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Pair;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.view.CutOwed;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.SyncedGroup;
 import java.util.ArrayList;
@@ -47,6 +49,7 @@ final class GroupRecords {
     private final Map<String, CommitRefusal> refused;
     private final Map<TopicPartition, List<CutOwed>> owing = new HashMap<>();
     private final Map<String, Set<String>> own = new HashMap<>();
+    private final List<Skipped> oversized = new ArrayList<>();
 
     /** @param refused the groups whose commits were rejected */
     GroupRecords(GroupRound round, GroupPlan plan, Map<String, CommitRefusal> refused) {
@@ -100,15 +103,29 @@ final class GroupRecords {
                 RecordKey key = type.key(mirror, topic, facts.generations().getOrDefault(topic, -1L));
                 StateRecord whole = next(key, after, groups, nowMs);
                 // Origins must not keep a truncation from being recorded.
-                if (RecordSize.of(RecordSize.fitted(whole)) <= RecordSize.MAX_BYTES) {
+                StateRecord withoutOrigins = next(key, after, List.of(), nowMs);
+                if (RecordSize.fits(whole)) {
                     records.add(whole);
+                } else if (!RecordSize.fits(withoutOrigins)) {
+                    oversized.add(new Skipped(
+                            "topic",
+                            topic,
+                            SyncReason.REFUSED.name(),
+                            "the progress of its group sync cannot be recorded, because the ids of its groups that are in use on the destination"
+                                    + " exceed the " + RecordSize.MAX_BYTES
+                                    + " bytes of a state record; add those groups to groups.exclude"));
                 } else if (!after.equals(before) || !before.groups().isEmpty()) {
-                    records.add(next(key, after, List.of(), nowMs));
+                    records.add(withoutOrigins);
                 }
             }
         });
         facts.outdated().forEach(key -> records.add(new StateRecord(key, null)));
         return records;
+    }
+
+    /** Returns the topics that {@link #records} has left out, because one oversized record would fail the write of all. */
+    List<Skipped> oversized() {
+        return oversized;
     }
 
     private static StateRecord next(RecordKey key, RecordValue.GroupSync sync, List<SyncedGroup> groups, long nowMs) {

@@ -54,6 +54,9 @@ public final class GroupSync implements AutoCloseable {
     /** Topics of this round that were deleted on the destination and recreated externally. */
     private Set<String> replaced = Set.of();
 
+    /** Topics of this round whose progress cannot be recorded. */
+    private List<Skipped> unrecorded = List.of();
+
     private volatile Status status = new Status(0, -1);
 
     /**
@@ -132,6 +135,7 @@ public final class GroupSync implements AutoCloseable {
     private List<Skipped> round() {
         GroupRound seen = null;
         replaced = Set.of();
+        unrecorded = List.of();
         try {
             Ended done = attemptOrRenew();
             seen = done.round();
@@ -170,6 +174,7 @@ public final class GroupSync implements AutoCloseable {
                 .sum();
         List<Skipped> skipped = new ArrayList<>(done.plan().skipped());
         skipped.addAll(vanished(done.facts()).report());
+        skipped.addAll(unrecorded);
         done.refused()
                 .forEach((group, why) -> skipped.add(new Skipped(
                         "group",
@@ -319,11 +324,10 @@ public final class GroupSync implements AutoCloseable {
     }
 
     private List<StateRecord> progress(GroupRound round, GroupPlan plan, Map<String, CommitRefusal> refused) {
-        return new GroupRecords(round, plan, refused)
-                .records(
-                        parts.state().mirror(),
-                        parts.type(),
-                        origins,
-                        parts.state().nowMs());
+        GroupRecords progress = new GroupRecords(round, plan, refused);
+        List<StateRecord> records = progress.records(
+                parts.state().mirror(), parts.type(), origins, parts.state().nowMs());
+        unrecorded = progress.oversized();
+        return records;
     }
 }

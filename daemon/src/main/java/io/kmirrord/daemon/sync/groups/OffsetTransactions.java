@@ -50,7 +50,10 @@ import org.jspecify.annotations.Nullable;
 final class OffsetTransactions {
     private static final int GROUPS_PER_TRANSACTION = 250;
 
-    private static final CommittedOffset NO_OFFSET = new CommittedOffset(-1, -1, "");
+    /** Keeps a transaction of wide groups within its timeout. A group is never divided among transactions. */
+    private static final int BYTES_PER_TRANSACTION = 8 << 20;
+    /** The first size is half of Kafka's default batch limit. The others are for a destination that has lowered the limit. */
+    private static final List<Integer> REQUEST_BYTES = List.of(512 << 10, 64 << 10, 8 << 10);
 
     private static final String NO_MEMBER = "kmirrord";
     /** A group of a transaction whose holder died has no stable offsets until the transaction ends. */
@@ -107,20 +110,14 @@ final class OffsetTransactions {
      */
     Map<String, CommitRefusal> remove(Map<String, Set<TopicPartition>> removals, Predicate<Set<String>> wanted) {
         Map<String, Map<TopicPartition, CommittedOffset>> offsets = new HashMap<>();
-        removals.forEach((group, partitions) ->
-                offsets.put(group, partitions.stream().collect(Collectors.toMap(one -> one, one -> NO_OFFSET))));
+        removals.forEach((group, partitions) -> offsets.put(group, OffsetParts.none(partitions)));
         return write(offsets, wanted);
     }
 
     private Map<String, CommitRefusal> write(
             Map<String, Map<TopicPartition, CommittedOffset>> commits, Predicate<Set<String>> wanted) {
-        // Each partition of the offsets topic costs a transaction two writes.
-        List<String> groups = commits.keySet().stream()
-                .sorted(Comparator.comparingInt(OffsetTransactions::likelyPartition))
-                .toList();
         Map<String, CommitRefusal> refused = new HashMap<>();
-        for (int from = 0; from < groups.size(); from += GROUPS_PER_TRANSACTION) {
-            List<String> some = groups.subList(from, Math.min(groups.size(), from + GROUPS_PER_TRANSACTION));
+        for (List<String> some : transactions(commits)) {
             Map<String, Node> coordinators = locate(some, refused);
             coordinators.keySet().retainAll(add(List.copyOf(coordinators.keySet()), refused));
             if (!coordinators.isEmpty()) {
@@ -129,6 +126,25 @@ final class OffsetTransactions {
             }
         }
         return refused;
+    }
+
+    /** Returns the groups of each transaction. Each partition of the offsets topic costs a transaction two writes. */
+    private static List<List<String>> transactions(Map<String, Map<TopicPartition, CommittedOffset>> commits) {
+        List<List<String>> transactions = new ArrayList<>();
+        List<String> groups = new ArrayList<>();
+        long bytes = 0;
+        for (String group : commits.keySet().stream()
+                .sorted(Comparator.comparingInt(OffsetTransactions::likelyPartition))
+                .toList()) {
+            if (transactions.isEmpty() || groups.size() == GROUPS_PER_TRANSACTION || bytes >= BYTES_PER_TRANSACTION) {
+                groups = new ArrayList<>();
+                transactions.add(groups);
+                bytes = 0;
+            }
+            groups.add(group);
+            bytes += OffsetParts.bytes(group, commits.getOrDefault(group, Map.of()));
+        }
+        return transactions;
     }
 
     /** Returns the group's partition of an offsets topic of the default size. A wrong guess only costs time. */
@@ -297,12 +313,27 @@ final class OffsetTransactions {
                 .setGroupId(group));
     }
 
+    /** A coordinator reports an oversized batch as an unknown error, so such groups are sent again in smaller requests. */
     private void send(
             Map<String, Node> located,
             Map<String, Map<TopicPartition, CommittedOffset>> commits,
             Map<String, CommitRefusal> refused) {
+        Map<String, Node> remaining = new HashMap<>(located);
+        for (int requestBytes : REQUEST_BYTES) {
+            refused.keySet().removeAll(remaining.keySet());
+            remaining.keySet().retainAll(send(remaining, commits, requestBytes, refused));
+        }
+    }
+
+    /** Returns the groups that had an unknown error. */
+    private Set<String> send(
+            Map<String, Node> located,
+            Map<String, Map<TopicPartition, CommittedOffset>> commits,
+            int requestBytes,
+            Map<String, CommitRefusal> refused) {
         Map<String, Node> coordinators = new HashMap<>(located);
         Map<String, Map<String, Errors>> topics = new HashMap<>();
+        Set<String> unknown = new HashSet<>();
         Map<String, Errors> failed = retry(located.keySet(), RETRY_IN_TRANSACTION_MS, pending -> {
             Map<String, Errors> errors = new HashMap<>();
             if (coordinators.isEmpty()) {
@@ -310,14 +341,30 @@ final class OffsetTransactions {
                 errors.keySet().removeAll(coordinators.keySet());
             }
             Map<String, Brokers.Call> calls = new HashMap<>();
-            coordinators.forEach((group, broker) -> calls.put(
-                    group, new Brokers.Call(broker, commitRequest(group, commits.getOrDefault(group, Map.of())))));
+            Map<String, String> groups = new HashMap<>();
+            coordinators.forEach((group, broker) -> {
+                for (var part : OffsetParts.of(group, commits.getOrDefault(group, Map.of()), requestBytes)) {
+                    String key = Integer.toString(calls.size());
+                    calls.put(key, new Brokers.Call(broker, commitRequest(group, part)));
+                    groups.put(key, group);
+                }
+            });
             // The coordinator of a group that is retried may have moved.
             coordinators.clear();
             pending.forEach(topics::remove);
-            brokers.exchange(calls, CONNECTIONS).forEach((group, response) -> {
-                topics.put(group, errors((TxnOffsetCommitResponse) response));
-                errors.put(group, worst(response.errorCounts().keySet()));
+            Map<String, AbstractResponse> responses = brokers.exchange(calls, CONNECTIONS);
+            groups.forEach((key, group) -> {
+                Set<Errors> found = Set.of(Errors.NETWORK_EXCEPTION);
+                if (responses.get(key) instanceof TxnOffsetCommitResponse response) {
+                    found = response.errorCounts().keySet();
+                    errors(response)
+                            .forEach((topic, error) -> topics.computeIfAbsent(group, name -> new HashMap<>())
+                                    .put(topic, error));
+                }
+                if (found.contains(Errors.UNKNOWN_SERVER_ERROR)) {
+                    unknown.add(group);
+                }
+                errors.merge(group, worst(found), (one, other) -> worst(List.of(one, other)));
             });
             return errors;
         });
@@ -325,6 +372,8 @@ final class OffsetTransactions {
             Map<String, Errors> rejected = topics.get(group);
             refused.put(group, rejected == null ? CommitErrors.refusal(error) : CommitErrors.refusal(rejected));
         });
+        unknown.retainAll(failed.keySet());
+        return unknown;
     }
 
     private static Map<String, Errors> errors(TxnOffsetCommitResponse response) {

@@ -90,9 +90,8 @@ public final class ProducerCommits implements GroupCommits {
             if (!refused.containsKey(group) && leftMs > 0) {
                 DeleteConsumerGroupOffsetsOptions options =
                         new DeleteConsumerGroupOffsetsOptions().timeoutMs((int) leftMs);
-                deletions.add(Answers.future(admin.deleteConsumerGroupOffsets(group, partitions, options)
-                                .all())
-                        .exceptionally(problem -> {
+                deletions.add(
+                        OffsetParts.delete(admin, group, partitions, options).exceptionally(problem -> {
                             LOG.debug("group {} keeps the offset -1 until it expires", Printable.line(group), problem);
                             return null;
                         }));

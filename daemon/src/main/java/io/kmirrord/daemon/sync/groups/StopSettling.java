@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -217,11 +218,19 @@ public final class StopSettling {
                 GroupOffsets present = await(groups.offsets(wanted));
                 GroupFacts facts = await(topic.read(view -> GroupFacts.read(view, mirror, type)))
                         .orElse(GroupFacts.NONE);
+                Set<String> omitted = new TreeSet<>();
                 write(drill.saved(
                         present,
                         facts,
                         local.problems().isEmpty() && present.unreadNow().isEmpty(),
-                        System.currentTimeMillis()));
+                        System.currentTimeMillis(),
+                        omitted));
+                if (!omitted.isEmpty()) {
+                    LOG.warn(
+                            "mirror {}: the end of the drill will not restore the offsets of these groups, because the groups of a partition exceed the size of a state record: {}",
+                            mirror,
+                            NameList.of(omitted).stored());
+                }
             }
         }
 

@@ -5,13 +5,18 @@ import static io.kmirrord.daemon.fake.FakeAcls.acl;
 import static io.kmirrord.daemon.fake.FakeAcls.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.daemon.fake.FakeAcls;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
+import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.settings.AclRule;
 import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statetopic.AclScope;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -361,5 +366,31 @@ final class AclPlanTest {
                         AclOperation.ALTER,
                         AclPermissionType.ALLOW)))
                 .isEmpty();
+    }
+
+    @Test
+    void aclsBeyondTheRecordOfTheirResourceAreNamedAndAllOthersAreSynced() {
+        AclBinding deny =
+                FakeAcls.acl(ResourceType.TOPIC, "shared", "User:z", AclOperation.READ, AclPermissionType.DENY);
+        Set<AclBinding> source = new HashSet<>(Set.of(ACL, deny));
+        for (int n = 0; n < 5_000; n++) {
+            source.add(read("shared", "User:CN=" + n + ",OU=" + "x".repeat(150)));
+        }
+        AclPlan plan = AclPlan.of(
+                new AclSituation(source, Set.of(), ALL, new AclMemory(Set.of(), Set.of(), Set.of()), Set.of()));
+        assertThat(plan.added().containsAll(Set.of(ACL, deny))).isTrue();
+        assertThat(plan.skipped().size())
+                .isPositive()
+                .isEqualTo(source.size() - plan.added().size());
+        assertThat(plan.skipped().get(0).text()).contains("more ACLs than one state record can hold");
+        Map<AclBinding, Long> delayed = new HashMap<>();
+        plan.memory().forEach(acl -> delayed.put(acl, 1_800_000_000_000L));
+        assertThat(AclRecords.changes("m", 1, Map.of(), plan.memory(), delayed, 0).stream()
+                        .allMatch(RecordSize::fits))
+                .isTrue();
+
+        AclPlan next = AclPlan.of(new AclSituation(
+                source, plan.added(), ALL, new AclMemory(plan.memory(), Set.of(), Set.of()), Set.of()));
+        assertThat(next.isEmpty()).isTrue();
     }
 }

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.Node;
@@ -32,6 +33,8 @@ import org.apache.kafka.common.requests.InitProducerIdResponse;
 import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
 import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OffsetTransactionsTest {
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
@@ -54,6 +57,11 @@ class OffsetTransactionsTest {
         Runnable beforeAdd = () -> {};
         Errors addError = Errors.NONE;
         boolean completing;
+        /** As in Kafka, a larger batch is an unknown error. */
+        int maxBatchBytes = 1 << 20;
+
+        final Set<String> offsets = new HashSet<>();
+        Predicate<AbstractRequest> lost = request -> false;
 
         private int coordinator(String group) {
             return Math.floorMod(group.hashCode() + shift, 3);
@@ -68,8 +76,12 @@ class OffsetTransactionsTest {
         public Map<String, AbstractResponse> exchange(Map<String, Call> calls, int connections) {
             roundTrips++;
             Map<String, AbstractResponse> responses = new HashMap<>();
-            calls.forEach((key, call) ->
-                    responses.put(key, serve(call.broker().id(), call.request().build())));
+            calls.forEach((key, call) -> {
+                AbstractRequest request = call.request().build();
+                if (!lost.test(request)) {
+                    responses.put(key, serve(call.broker().id(), request));
+                }
+            });
             return responses;
         }
 
@@ -87,8 +99,20 @@ class OffsetTransactionsTest {
                 return new FindCoordinatorResponse(found);
             }
             if (request instanceof TxnOffsetCommitRequest commit) {
-                return new TxnOffsetCommitResponse(
-                        0, Map.of(PARTITION, commit(broker, commit.data().groupId())));
+                String group = commit.data().groupId();
+                int bytes = commit.offsets().entrySet().stream()
+                        .mapToInt(one -> 50
+                                + group.length()
+                                + one.getKey().topic().length()
+                                + one.getValue().metadata.length())
+                        .sum();
+                Errors error = bytes > maxBatchBytes ? Errors.UNKNOWN_SERVER_ERROR : commit(broker, group);
+                Map<TopicPartition, Errors> errors = new HashMap<>();
+                commit.offsets().keySet().forEach(partition -> errors.put(partition, error));
+                if (error == Errors.NONE) {
+                    errors.keySet().forEach(partition -> offsets.add(group + " " + partition));
+                }
+                return new TxnOffsetCommitResponse(0, errors);
             }
             if (request instanceof EndTxnRequest end) {
                 committed.addAll(end.data().committed() ? pending : Set.of());
@@ -193,5 +217,48 @@ class OffsetTransactionsTest {
         assertThatThrownBy(() -> commit(1_000, false)).hasMessageContaining("cancelled");
         assertThat(brokers.committed).isEmpty();
         assertThat(brokers.requests).containsEntry(ApiKeys.END_TXN, 1);
+    }
+
+    private Map<String, CommitRefusal> commitWide(int groups, int partitions, int metadataBytes) {
+        OffsetAndMetadata offset = new OffsetAndMetadata(5, "m".repeat(metadataBytes));
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        IntStream.range(0, partitions).forEach(n -> offsets.put(new TopicPartition("t", n), offset));
+        Map<String, Map<TopicPartition, OffsetAndMetadata>> commits =
+                new HashMap<>(Map.of("narrow", Map.of(PARTITION, new OffsetAndMetadata(5))));
+        IntStream.range(0, groups).forEach(n -> commits.put("wide" + n, offsets));
+        transactions.init();
+        return transactions.commit(commits, some -> true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"280, 4000, 1048576", "30000, 0, 1048576", "280, 4000, 100000", "280, 4000, 10000"})
+    void aWideGroupIsCommittedInOneTransaction(int partitions, int metadataBytes, int maxBatchBytes) {
+        brokers.maxBatchBytes = maxBatchBytes;
+        assertThat(commitWide(1, partitions, metadataBytes)).isEmpty();
+        assertThat(brokers.offsets).hasSize(partitions + 1);
+        assertThat(brokers.requests).containsEntry(ApiKeys.END_TXN, 1);
+    }
+
+    @Test
+    void manyWideGroupsTakeSeveralTransactions() {
+        assertThat(commitWide(20, 280, 4_000)).isEmpty();
+        assertThat(brokers.offsets).hasSize(20 * 280 + 1);
+        assertThat(brokers.requests).containsEntry(ApiKeys.END_TXN, 3);
+    }
+
+    @Test
+    void anOffsetThatFitsNoBatchIsReportedWithItsCause() {
+        brokers.maxBatchBytes = 1_000;
+        Map<String, CommitRefusal> refused = commitWide(1, 3, 4_000);
+        assertThat(refused).containsOnlyKeys("wide0");
+        assertThat(refused.toString()).contains("max.message.bytes of __consumer_offsets");
+        assertThat(brokers.committed).containsExactly("narrow");
+    }
+
+    @Test
+    void aGroupIsNotReportedAsCommittedIfOneOfItsRequestsHadNoResponse() {
+        brokers.lost = request -> request instanceof TxnOffsetCommitRequest commit
+                && commit.offsets().containsKey(new TopicPartition("t", 279));
+        assertThat(commitWide(1, 280, 4_000)).containsOnlyKeys("wide0");
     }
 }
