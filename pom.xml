@@ -41,8 +41,10 @@
     <!-- One adapter of the storage bridge per broker line, compiled against the newest release of that line. -->
     <kafka.line41.version>4.1.2</kafka.line41.version>
     <kafka.line42.version>4.2.2</kafka.line42.version>
-    <kafka.line43.version>4.3.1</kafka.line43.version>
+    <kafka.line43.version>4.3.2</kafka.line43.version>
     <kafka.line44.version>4.4.0</kafka.line44.version>
+    <!-- The newest release of Kafka's file connectors on Maven Central. -->
+    <connect-file.version>4.3.1</connect-file.version>
 
     <netty.version>4.2.22.Final</netty.version>
     <jackson.version>2.23.1</jackson.version>
@@ -171,7 +173,7 @@
       <dependency>
         <groupId>org.apache.kafka</groupId>
         <artifactId>connect-file</artifactId>
-        <version>${kafka.line43.version}</version>
+        <version>${connect-file.version}</version>
         <!-- The worker that loads the connectors brings these. -->
         <exclusions>
           <exclusion>

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # A stock Kafka node with the storage bridge. Context: the root of the repository, after deploy/package
 # Not for apache/kafka-native, which cannot load agents.
-# Another release: docker buildx imagetools inspect apache/kafka:4.3.1, then --build-arg KAFKA_IMAGE=apache/kafka:4.3.1@sha256:...
+# Another release: docker buildx imagetools inspect apache/kafka:4.3.2, then --build-arg KAFKA_IMAGE=apache/kafka:4.3.2@sha256:...
 ARG KAFKA_IMAGE=apache/kafka:4.4.0@sha256:833b867a9585a141da455dc2b57431c65cbccb27f11c91f694444cca9f777e0f
 FROM ${KAFKA_IMAGE}
 

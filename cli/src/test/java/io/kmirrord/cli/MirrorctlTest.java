@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Golden;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -63,7 +64,9 @@ final class MirrorctlTest {
     @Test
     void theVersionListsTheSupportedDestinations() {
         assertThat(console.run("--version")).isEqualTo(ExitCode.OK);
-        assertThat(console.out()).startsWith("mirrorctl 0.").contains("Kafka 4.1.2, 4.2.2, 4.3.1, 4.4.0");
+        assertThat(console.out())
+                .startsWith("mirrorctl 0.")
+                .contains("Kafka " + String.join(", ", Versions.destinations()));
     }
 
     @ParameterizedTest

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.kmirrord.testkit.cluster.KafkaClassPath;
 import io.kmirrord.testkit.cluster.KafkaVersion;
-import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.process.FreePorts;
 import io.kmirrord.testkit.process.JavaCommand;
 import io.kmirrord.testkit.process.Poll;
@@ -71,15 +70,15 @@ public final class ConnectWorker implements AutoCloseable {
                 value.converter=org.apache.kafka.connect.storage.StringConverter
                 plugin.discovery=service_load
                 """.formatted(bootstrap, url, ID) + String.join("\n", overrides));
-        // The runtime must have the version of the connectors.
-        KafkaVersion version = Versions.DESTINATIONS.stream()
-                .filter(one -> one.major() == 4 && one.minor() == 3)
+        Path connectors = JavaCommand.ownClassPath().stream()
+                .filter(jar -> jar.toString().contains("connect-file"))
                 .findFirst()
                 .orElseThrow();
+        // The runtime must have the version of the connectors.
+        KafkaVersion version =
+                KafkaVersion.parse(connectors.getFileName().toString().replaceAll("^connect-file-|\\.jar$", ""));
         List<Path> classPath = new ArrayList<>(runtime.apply(version));
-        JavaCommand.ownClassPath().stream()
-                .filter(jar -> jar.toString().contains("connect-file"))
-                .forEach(classPath::add);
+        classPath.add(connectors);
         return new JavaCommand(ID, "org.apache.kafka.connect.cli.ConnectDistributed", classPath)
                 .jvmOptions(Application.JVM_OPTIONS)
                 .arguments(List.of(settings.toString()))

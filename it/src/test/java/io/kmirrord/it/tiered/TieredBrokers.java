@@ -7,6 +7,7 @@ import io.kmirrord.testkit.cluster.KafkaClassPath;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.cluster.KafkaVersion;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.process.Poll;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +19,7 @@ import org.apache.kafka.common.TopicPartition;
 /** Brokers with the tiered storage plugin of Kafka's own tests. */
 public final class TieredBrokers {
     /** The newest version for which Kafka has published the storage plugin of its tests. */
-    private static final KafkaVersion VERSION = KafkaVersion.parse("4.3.1");
+    private static final KafkaVersion VERSION = Versions.of("4.3");
 
     private TieredBrokers() {}
 

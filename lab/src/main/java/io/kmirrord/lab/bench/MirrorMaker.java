@@ -3,6 +3,7 @@ package io.kmirrord.lab.bench;
 
 import io.kmirrord.testkit.cluster.KafkaClassPath;
 import io.kmirrord.testkit.cluster.KafkaVersion;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.process.JavaCommand;
 import io.kmirrord.testkit.process.LogTail;
 import io.kmirrord.testkit.process.SupervisedProcess;
@@ -23,7 +24,7 @@ final class MirrorMaker implements Copier {
 
     private static final String MAIN_CLASS = "org.apache.kafka.connect.mirror.MirrorMaker";
     /** The latest published version. */
-    private static final KafkaVersion VERSION = KafkaVersion.parse("4.3.1");
+    private static final KafkaVersion VERSION = Versions.of("4.3");
 
     private static final int HEAP_MB = 1024;
 

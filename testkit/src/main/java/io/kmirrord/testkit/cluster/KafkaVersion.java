@@ -33,6 +33,11 @@ public record KafkaVersion(int major, int minor, int patch) implements Comparabl
                 + Versions.DESTINATIONS.stream().map(KafkaVersion::toString).collect(Collectors.joining(", "));
     }
 
+    /** Returns the minor version, such as {@code 4.3}. */
+    public String line() {
+        return major + "." + minor;
+    }
+
     /** Returns whether the testkit runs clusters of this version on ZooKeeper, which it does before 3.3. */
     public boolean needsZooKeeper() {
         return compareTo(KRAFT) < 0;

@@ -20,6 +20,32 @@ public final class Versions {
 
     private Versions() {}
 
+    /**
+     * Returns the tested release of a destination's minor version, such as {@code 4.3}.
+     *
+     * @throws IllegalArgumentException if the storage bridge has no adapter for it
+     */
+    public static KafkaVersion of(String minor) {
+        return DESTINATIONS.stream()
+                .filter(version -> version.line().equals(minor))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "Kafka " + minor + " is not among the destinations " + DESTINATIONS));
+    }
+
+    /** Returns the {@link #DESTINATIONS}, for {@code @MethodSource}. */
+    public static List<String> destinations() {
+        return DESTINATIONS.stream().map(KafkaVersion::toString).toList();
+    }
+
+    /** Returns the {@link #DESTINATIONS} without the {@link #DEFAULT}, for {@code @MethodSource}. */
+    public static List<String> olderDestinations() {
+        return DESTINATIONS.stream()
+                .filter(version -> !version.equals(DEFAULT))
+                .map(KafkaVersion::toString)
+                .toList();
+    }
+
     static String property(String key) {
         var value = PROPERTIES.getProperty(key);
         if (value == null || value.isBlank() || value.startsWith("${")) {

@@ -10,7 +10,7 @@ import io.kmirrord.it.fixture.BridgeCluster;
 import io.kmirrord.it.fixture.RenamedMembers;
 import io.kmirrord.it.tiered.TieredBrokers;
 import io.kmirrord.testkit.cluster.KafkaNode;
-import io.kmirrord.testkit.cluster.KafkaVersion;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.BridgeJar;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ final class MissingTieredHookIT {
         KafkaNode broker = cluster.kafka().node(1);
         MirrorTopic plain = MirrorTopic.create(cluster, "plain");
         MirrorTopic tiered = MirrorTopic.create(cluster, "tiered", 1, Map.of("remote.storage.enable", "true"));
-        Path patch = RenamedMembers.write(CLUSTERS.dir(), KafkaVersion.parse("4.3.1"), "copyLogSegment");
+        Path patch = RenamedMembers.write(CLUSTERS.dir(), Versions.of("4.3"), "copyLogSegment");
 
         broker.reconfigure(options -> options.patch(patch)).restart();
 

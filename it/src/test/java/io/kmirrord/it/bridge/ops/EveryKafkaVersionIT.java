@@ -16,12 +16,14 @@ import io.kmirrord.it.fixture.Fences;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TransactionState;
@@ -31,7 +33,7 @@ import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Takes a mirror topic through every operation of its life cycle, on every Kafka version, and kills all nodes at the end. */
 @Tag("versions")
@@ -42,7 +44,7 @@ final class EveryKafkaVersionIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @ParameterizedTest
-    @ValueSource(strings = "4.1.2")
+    @MethodSource("oldest")
     @Tag("push")
     void everyOperationWorks(String version) throws Exception {
         live(version);
@@ -50,9 +52,17 @@ final class EveryKafkaVersionIT {
 
     /** Every build has ByteEqualityIT and ProducerResetIT on these Kafka versions, and all other tests of operations on the newest. */
     @ParameterizedTest
-    @ValueSource(strings = {"4.2.2", "4.3.1", "4.4.0"})
+    @MethodSource("others")
     void everyOperationWorksOnTheOtherKafkaVersions(String version) throws Exception {
         live(version);
+    }
+
+    static Stream<String> oldest() {
+        return Versions.destinations().stream().limit(1);
+    }
+
+    static Stream<String> others() {
+        return Versions.destinations().stream().skip(1);
     }
 
     private static void live(String version) throws Exception {
