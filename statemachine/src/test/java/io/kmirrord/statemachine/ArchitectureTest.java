@@ -21,8 +21,10 @@ final class ArchitectureTest {
             .resideInAnyPackage(
                     "io.kmirrord.statemachine",
                     "io.kmirrord.statemachine.assessment",
+                    "io.kmirrord.statemachine.brokers",
                     "io.kmirrord.statemachine.decision",
                     "io.kmirrord.statemachine.diff",
+                    "io.kmirrord.statemachine.permission",
                     "io.kmirrord.statemachine.verify",
                     "io.kmirrord.statemachine.settings",
                     "io.kmirrord.statemachine.survey",

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statetopic.kafka;
+
+import io.kmirrord.statemachine.brokers.BrokerConfig;
+import io.kmirrord.statemachine.brokers.FeatureLevel;
+import io.kmirrord.statemachine.brokers.GroupFeature;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.FinalizedVersionRange;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.config.ConfigResource;
+
+/**
+ * Reads broker settings through Kafka's Admin client.
+ *
+ * @param admin created or supplied for each request; not closed here
+ */
+public record AdminBrokers(Supplier<CompletableFuture<Admin>> admin) implements ClusterBrokers {
+    private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+
+    @Override
+    public CompletableFuture<Map<Integer, Map<String, BrokerConfig>>> configs() {
+        return admin.get()
+                .thenCompose(client -> Answers.future(client.describeCluster().nodes())
+                        .thenCompose(nodes -> describe(
+                                client,
+                                ConfigResource.Type.BROKER,
+                                nodes.stream().map(Node::idString))))
+                .thenApply(described -> {
+                    Map<Integer, Map<String, BrokerConfig>> brokers = new TreeMap<>();
+                    described.forEach((broker, config) -> brokers.put(
+                            Integer.valueOf(broker.name()),
+                            config.entries().stream()
+                                    .collect(Collectors.toMap(ConfigEntry::name, AdminBrokers::config))));
+                    return brokers;
+                });
+    }
+
+    private static BrokerConfig config(ConfigEntry entry) {
+        BrokerConfig.Origin origin = switch (entry.source()) {
+            case DEFAULT_CONFIG -> BrokerConfig.Origin.DEFAULT;
+            case DYNAMIC_DEFAULT_BROKER_CONFIG -> BrokerConfig.Origin.CLUSTER;
+            case DYNAMIC_BROKER_CONFIG -> BrokerConfig.Origin.BROKER;
+            default -> BrokerConfig.Origin.FILE;
+        };
+        return new BrokerConfig(
+                Objects.requireNonNullElse(entry.value(), ""),
+                entry.isSensitive() && origin != BrokerConfig.Origin.DEFAULT,
+                origin);
+    }
+
+    @Override
+    public CompletableFuture<Map<String, FeatureLevel>> features() {
+        return admin.get()
+                .thenCompose(client -> Answers.future(client.describeFeatures().featureMetadata()))
+                .thenApply(metadata -> {
+                    Map<String, FeatureLevel> features = new TreeMap<>();
+                    metadata.supportedFeatures().forEach((name, supported) -> {
+                        FinalizedVersionRange finalized =
+                                metadata.finalizedFeatures().get(name);
+                        features.put(
+                                name,
+                                new FeatureLevel(
+                                        finalized == null ? 0 : finalized.maxVersionLevel(), supported.maxVersion()));
+                    });
+                    return features;
+                });
+    }
+
+    @Override
+    public CompletableFuture<Map<GroupFeature, Set<String>>> groups(Predicate<String> selected) {
+        return admin.get()
+                .thenCompose(client -> Answers.future(client.listGroups().all()).thenCompose(listed -> {
+                    Map<GroupFeature, Set<String>> groups = new EnumMap<>(GroupFeature.class);
+                    Set<String> share = ids(listed, GroupType.SHARE, selected);
+                    groups.put(GroupFeature.CONSUMER, ids(listed, GroupType.CONSUMER, selected));
+                    groups.put(GroupFeature.STREAMS, ids(listed, GroupType.STREAMS, selected));
+                    groups.put(GroupFeature.SHARE, share);
+                    return withDeadLetterQueue(client, share).thenApply(found -> {
+                        groups.put(GroupFeature.DEAD_LETTER_QUEUE, found);
+                        groups.values().removeIf(Set::isEmpty);
+                        return groups;
+                    });
+                }));
+    }
+
+    private static Set<String> ids(Collection<GroupListing> groups, GroupType type, Predicate<String> selected) {
+        return groups.stream()
+                .filter(group -> group.type().equals(Optional.of(type)))
+                .map(GroupListing::groupId)
+                .filter(selected)
+                .collect(Collectors.toSet());
+    }
+
+    private static CompletableFuture<Set<String>> withDeadLetterQueue(Admin client, Set<String> groups) {
+        return describe(client, ConfigResource.Type.GROUP, groups.stream())
+                .thenApply(described -> described.entrySet().stream()
+                        .filter(group -> Optional.ofNullable(group.getValue().get(DEAD_LETTER_TOPIC))
+                                .map(ConfigEntry::value)
+                                .filter(topic -> !topic.isBlank())
+                                .isPresent())
+                        .map(group -> group.getKey().name())
+                        .collect(Collectors.toSet()));
+    }
+
+    private static CompletableFuture<Map<ConfigResource, Config>> describe(
+            Admin client, ConfigResource.Type type, Stream<String> names) {
+        return Answers.future(client.describeConfigs(
+                        names.map(name -> new ConfigResource(type, name)).toList())
+                .all());
+    }
+}

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statetopic.kafka;
+
+import io.kmirrord.statemachine.brokers.BrokerConfig;
+import io.kmirrord.statemachine.brokers.FeatureLevel;
+import io.kmirrord.statemachine.brokers.GroupFeature;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/**
+ * Reads the input of a {@code BrokerComparison} from a cluster. Thread-safe; does not block. Each request fails as a whole, with Kafka's own
+ * error.
+ */
+public interface ClusterBrokers {
+    /** Requests the configs of the running brokers, by broker id. Needs DESCRIBE_CONFIGS on the cluster. */
+    CompletableFuture<Map<Integer, Map<String, BrokerConfig>>> configs();
+
+    /** Requests the supported features, by name. */
+    CompletableFuture<Map<String, FeatureLevel>> features();
+
+    /**
+     * Requests the ids of the selected groups that use each feature; a feature without any is omitted. Needs DESCRIBE on the groups, and
+     * DESCRIBE_CONFIGS on share groups.
+     */
+    CompletableFuture<Map<GroupFeature, Set<String>>> groups(Predicate<String> selected);
+}
