@@ -46,7 +46,7 @@ final class AdminTopics implements TopicLookup {
     private final Admin admin;
     private final Duration limit;
 
-    /** @throws io.kmirrord.cli.io.CliException BAD_CLIENT_CONFIG */
+    /** @throws io.kmirrord.cli.io.CliException BAD_CLIENT_CONFIG; LOGIN_REFUSED or UNREACHABLE for a token endpoint or KDC */
     AdminTopics(StateTopicConfig config) {
         var properties = new HashMap<String, Object>(config.clientProperties());
         // A switchover recognizes the client by this id, and does not move it with the applications.
@@ -58,7 +58,7 @@ final class AdminTopics implements TopicLookup {
         try {
             admin = RoutedClients.admin(properties);
         } catch (KafkaException e) {
-            throw ClientErrors.ofSettings(e);
+            throw ClientErrors.of(e);
         }
         limit = config.timeout().plusSeconds(5);
     }

@@ -4,6 +4,7 @@ package io.kmirrord.cli.cluster;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.statetopic.StateTopicException;
+import io.kmirrord.statetopic.kafka.ClientException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.AuthenticationException;
@@ -22,6 +23,9 @@ final class ClientErrors {
         if (cause instanceof StateTopicException failure) {
             return of(failure);
         }
+        if (cause instanceof ClientException failure) {
+            return of(failure);
+        }
         if (cause instanceof AuthenticationException refused) {
             return LoginProblems.of(refused);
         }
@@ -38,13 +42,13 @@ final class ClientErrors {
         return new IllegalStateException("unexpected: " + cause, cause);
     }
 
-    /** Returns the exception for a client that Kafka cannot create because its settings are invalid. */
-    static CliException ofSettings(KafkaException refusal) {
-        var cause = root(refusal);
-        return CliError.BAD_CLIENT_CONFIG.with(
-                cause instanceof ConfigException
-                        ? text(cause)
-                        : cause.getClass().getSimpleName() + ": " + text(cause));
+    private static CliException of(ClientException failure) {
+        CliError error = switch (failure.kind()) {
+            case UNAVAILABLE -> CliError.UNREACHABLE;
+            case REJECTED -> CliError.LOGIN_REFUSED;
+            case INVALID -> CliError.BAD_CLIENT_CONFIG;
+        };
+        return error.with(text(failure)).withRemedy(failure.remedy(CliException.CONFIG));
     }
 
     /** Returns the root cause of an exception. */
@@ -58,6 +62,9 @@ final class ClientErrors {
 
     private static CliException of(StateTopicException failure) {
         for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {
+            if (cause instanceof ClientException local) {
+                return of(local);
+            }
             if (cause instanceof ConfigException) {
                 return CliError.BAD_CLIENT_CONFIG.with(text(cause));
             }

@@ -29,6 +29,12 @@ final class LoginProblems {
             return CliError.LOGIN_REFUSED.withRemedy(
                     "correct security.protocol in {--command-config}: the listener does not appear to use SASL", why);
         }
+        if (why.contains("invalid_token") || why.contains("invalid token")) {
+            return CliError.LOGIN_REFUSED.withRemedy(
+                    "check that the token endpoint in {--command-config} responds, that the brokers accept its issuer and"
+                            + " audience, and that the clocks agree",
+                    why);
+        }
         return CliError.LOGIN_REFUSED.with(why);
     }
 

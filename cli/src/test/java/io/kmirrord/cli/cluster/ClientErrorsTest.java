@@ -66,6 +66,9 @@ final class ClientErrorsTest {
     void anAuthenticationFailureNamesTheSetting() {
         assertThat(remedyOf(new SaslAuthenticationException("invalid credentials")))
                 .contains("sasl.jaas.config");
+        assertThat(remedyOf(new SaslAuthenticationException("{\"status\":\"invalid_token\"}")))
+                .contains("token endpoint")
+                .doesNotContain("password");
         assertThat(remedyOf(new UnsupportedSaslMechanismException("no"))).contains("sasl.mechanism");
         assertThat(remedyOf(new SslAuthenticationException(
                         "SSL handshake failed",

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.config;
 
 import io.kmirrord.statemachine.settings.SettingsException;
+import io.kmirrord.statetopic.kafka.ClientException;
 import io.kmirrord.statetopic.kafka.LiveCredentials;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,7 @@ public final class CredentialWatch {
         if (now.equals(seen)) {
             return false;
         }
+        Map<String, Object> before = seen;
         seen = now;
         if (!Objects.equals(wanted.get("security.protocol"), atStartup.get("security.protocol"))) {
             LOG.warn("kafka.security.protocol has changed; restart the daemon to use it and its credentials");
@@ -53,11 +55,15 @@ public final class CredentialWatch {
         }
         try {
             credentials.replace(wanted);
-        } catch (RuntimeException e) {
-            // Kafka's message can quote a part of a password.
+        } catch (ClientException e) {
+            if (e.kind() == ClientException.Kind.UNAVAILABLE) {
+                // The credentials may be correct, so the next round retries them.
+                seen = before;
+            }
             LOG.warn(
-                    "cannot load the changed credentials for the destination ({}); keeping the current ones. Correct kafka.sasl.*, kafka.ssl.* and their files",
-                    e.getClass().getSimpleName());
+                    "cannot load the changed credentials for the destination, and keeping the current ones: {}; {}",
+                    e.getMessage(),
+                    e.remedy("the daemon's file"));
             return false;
         }
         LOG.info("reloaded the credentials for the destination");

@@ -12,22 +12,20 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.groups.Brokers;
 import io.kmirrord.daemon.sync.groups.NetworkBrokers;
 import io.kmirrord.statemachine.assessment.RehearsalReason;
+import io.kmirrord.statetopic.kafka.ClientException;
 import io.kmirrord.statetopic.kafka.LiveCredentials;
 import io.kmirrord.statetopic.kafka.Login;
 import io.kmirrord.statetopic.kafka.Problems;
+import io.kmirrord.statetopic.kafka.TokenRequests;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.slf4j.Logger;
@@ -57,28 +55,34 @@ record FailoverPath(DestinationConfig destination, int nodeId, BridgeClient brid
         try {
             connections =
                     new NetworkBrokers(destination.client(), "kmirrord-rehearsal-" + nodeId, List.of(Node.noNode()));
-        } catch (KafkaException e) {
-            // Kafka's message can quote a part of a password.
-            String file = Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
-                    .filter(FileSystemException.class::isInstance)
-                    .findFirst()
-                    .map(cause -> ": " + Problems.text(cause))
-                    .orElse("");
-            failures.add(new Failed(
-                    RehearsalReason.CREDENTIALS_UNUSABLE, "", "the daemon's credentials cannot be loaded" + file));
+        } catch (ClientException e) {
+            failures.add(unusable(e));
             return List.of();
         }
         try (connections) {
             return new BrokerSteps(destination.state(), nodeId, connections, failures).run();
         } catch (AuthenticationException e) {
-            failures.add(new Failed(
-                    RehearsalReason.CREDENTIALS_UNUSABLE,
-                    "",
-                    Login.principal(LiveCredentials.current(destination.client()))
-                            + " cannot authenticate on a new connection: " + e.getMessage()
-                            + (e.getCause() == null ? "" : ": " + e.getCause().getMessage())));
+            failures.add(TokenRequests.failure(destination.client())
+                    .map(FailoverPath::unusable)
+                    .orElseGet(() -> new Failed(
+                            RehearsalReason.CREDENTIALS_UNUSABLE,
+                            "",
+                            Login.principal(LiveCredentials.current(destination.client()))
+                                    + " cannot authenticate on a new connection: " + e.getMessage()
+                                    + (e.getCause() == null
+                                            ? ""
+                                            : ": " + e.getCause().getMessage()))));
             return List.of();
         }
+    }
+
+    private static Failed unusable(ClientException failure) {
+        return failure.kind() == ClientException.Kind.UNAVAILABLE
+                ? new Failed(RehearsalReason.AUTHENTICATION_UNAVAILABLE, "", Problems.text(failure))
+                : new Failed(
+                        RehearsalReason.CREDENTIALS_UNUSABLE,
+                        "",
+                        "the daemon's credentials cannot be loaded: " + Problems.text(failure));
     }
 
     /** Bypasses {@code ControllerCalls}, whose limited calls in flight are for stops. */

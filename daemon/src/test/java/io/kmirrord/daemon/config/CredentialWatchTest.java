@@ -3,15 +3,19 @@ package io.kmirrord.daemon.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.daemon.monitoring.http.MonitoringServer;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statetopic.kafka.LiveCredentials;
 import io.kmirrord.statetopic.kafka.Login;
+import io.kmirrord.testkit.security.TokenAuthority;
+import io.kmirrord.testkit.security.TokenServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +52,11 @@ final class CredentialWatchTest {
                 """.formatted(dir.resolve("socket"), login, protocol));
     }
 
+    @BeforeAll
+    static void keepTheBoundsForLaterTests() {
+        MonitoringServer.setBounds();
+    }
+
     @Test
     void earlierPropertiesYieldTheChangedCredentials() throws IOException {
         Map<String, Object> earlier = credentials.properties();
@@ -72,5 +81,30 @@ final class CredentialWatchTest {
         settings(LOGIN.formatted("second"), "SASL_SSL");
         assertThat(watch.reload()).isFalse();
         assertThat(Login.principal(credentials.properties())).isEqualTo("User:first");
+    }
+
+    @Test
+    void credentialsThatChangeWhileTheTokenEndpointIsDownAreRetried() throws IOException {
+        String allowed = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
+        String oauth = "org.apache.kafka.common.security.oauthbearer.";
+        try (TokenServer server = TokenServer.start(TokenAuthority.create(dir.resolve("keys")), "dr", "new")) {
+            System.setProperty(allowed, server.url());
+            replace("main.properties", """
+                    bootstrap.servers=127.0.0.1:9092
+                    bridge.socket=%s
+                    kafka.security.protocol=SASL_PLAINTEXT
+                    kafka.sasl.mechanism=OAUTHBEARER
+                    kafka.sasl.jaas.config=%sOAuthBearerLoginModule required clientId="dr" clientSecret="new";
+                    kafka.sasl.login.callback.handler.class=%sOAuthBearerLoginCallbackHandler
+                    kafka.sasl.login.retry.backoff.max.ms=100
+                    kafka.sasl.oauthbearer.token.endpoint.url=%s
+                    """.formatted(dir.resolve("socket"), oauth, oauth, server.url()));
+            server.status(503);
+            assertThat(watch.reload()).isFalse();
+            server.status(200);
+            assertThat(List.of(watch.reload(), watch.reload())).containsExactly(true, false);
+        } finally {
+            System.clearProperty(allowed);
+        }
     }
 }

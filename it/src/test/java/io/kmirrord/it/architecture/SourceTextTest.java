@@ -32,8 +32,13 @@ final class SourceTextTest {
                     + "|\\.(contains|startsWith|endsWith|indexOf|lastIndexOf)\\(\\s*\"[^\"\\n]*[a-z] [a-z]");
 
     /** These read messages of the JDK or a broker that have no type, read the history of released versions, or redact secrets. */
-    private static final Set<String> READ_MESSAGES =
-            Set.of("LoginProblems.java", "Problems.java", "ReplayHistory.java", "SaslExchange.java", "Withheld.java");
+    private static final Set<String> READ_MESSAGES = Set.of(
+            "ClientException.java",
+            "LoginProblems.java",
+            "Problems.java",
+            "ReplayHistory.java",
+            "SaslExchange.java",
+            "Withheld.java");
 
     private static final Pattern KEY_LOOKUP =
             Pattern.compile("\\bdetails(\\(\\))?\\s*\\.(get|getOrDefault|containsKey|remove)\\(");

@@ -14,6 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
+import javax.security.auth.login.LoginException;
 import javax.security.sasl.SaslException;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
@@ -35,6 +37,9 @@ final class SaslExchange {
 
     /** Amazon MSK reports its connection rate limit with the error code of a wrong password, and this text. */
     private static final String THROTTLED = "Too many connects";
+
+    /** The transient failures of Kafka's own OAuth handler, which reach the caller only as text. */
+    private static final Pattern TRANSIENT = Pattern.compile("Caused by: java\\.net\\.|unexpected response code");
 
     private final String mechanism;
     private final SaslLogin login;
@@ -174,6 +179,10 @@ final class SaslExchange {
     private static String reason(Throwable error) {
         Throwable cause = error.getCause();
         String text = error.getMessage() == null ? error.toString() : error.getMessage();
+        if (error instanceof LoginException && cause == null) {
+            // The JDK prints the stack trace of a login handler's exception into the message.
+            return text.lines().findFirst().orElse(text);
+        }
         return cause == null || cause.getMessage() == null || text.contains(cause.getMessage())
                 ? text
                 : text + ": " + cause.getMessage();
@@ -184,7 +193,11 @@ final class SaslExchange {
         for (Throwable next = error; next != null; next = next.getCause()) {
             if (next instanceof SocketException
                     || next instanceof InterruptedIOException
-                    || next instanceof UnknownHostException) {
+                    || next instanceof UnknownHostException
+                    || (next instanceof LoginException
+                            && TRANSIENT
+                                    .matcher(String.valueOf(next.getMessage()))
+                                    .find())) {
                 return true;
             }
         }

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.Principal;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
@@ -106,7 +107,7 @@ final class SaslLogin {
         } catch (LoginException | RuntimeException e) {
             made.close();
             handler.close();
-            if (handler instanceof TokenLogin tokens && tokens.unavailable()) {
+            if (handler instanceof TokenLogin tokens && tokens.outage().isPresent()) {
                 throw new WireException(ErrorCategory.RETRY, String.valueOf(e.getMessage()), e);
             }
             throw e;
@@ -122,10 +123,22 @@ final class SaslLogin {
         return handler;
     }
 
+    /** A broker would reject a token that expired during an outage of its issuer, which would look like wrong credentials. */
+    private synchronized void requireCurrentToken(Subject subject) {
+        Optional<String> outage = loginHandler instanceof TokenLogin tokens ? tokens.outage() : Optional.empty();
+        long nowMs = System.currentTimeMillis();
+        if (outage.isPresent()
+                && subject.getPrivateCredentials(OAuthBearerToken.class).stream()
+                        .allMatch(token -> token.lifetimeMs() <= nowMs)) {
+            throw new WireException(ErrorCategory.RETRY, "the token has expired: " + outage.get(), null);
+        }
+    }
+
     /** Starts an exchange with a broker. */
     Conversation begin(Peer peer) throws LoginException, SaslException {
         Login known = login();
         Subject subject = known.subject();
+        requireCurrentToken(subject);
         boolean kerberos = SaslConfigs.GSSAPI_MECHANISM.equals(settings.mechanism());
         SaslClient client = as(
                 subject,

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.UnsupportedCallbackException;
 import javax.security.auth.login.AppConfigurationEntry;
@@ -29,7 +30,8 @@ public abstract class TokenLogin implements AuthenticateCallbackHandler {
 
     private final Map<String, String> extensions = new HashMap<>();
     private String origin = "";
-    private volatile boolean unavailable;
+    private volatile boolean requesting;
+    private volatile @Nullable String outage;
 
     /**
      * Returns the current token. May block.
@@ -54,16 +56,23 @@ public abstract class TokenLogin implements AuthenticateCallbackHandler {
         return origin;
     }
 
-    /** Returns whether there was no token for a transient reason: the authorization server is unreachable or failing. */
-    final boolean unavailable() {
-        return unavailable;
+    /** Returns why there is no new token, if the reason is transient: the authorization server is unreachable, failing or slow. */
+    final Optional<String> outage() {
+        return Optional.ofNullable(outage)
+                .or(() ->
+                        requesting ? Optional.of(withoutQuery("no token from " + origin + " yet")) : Optional.empty());
     }
 
     @Override
     public final void handle(Callback[] callbacks) throws UnsupportedCallbackException {
         for (Callback callback : callbacks) {
             if (callback instanceof OAuthBearerTokenCallback wanted) {
-                supply(wanted);
+                requesting = true;
+                try {
+                    outage = supply(wanted);
+                } finally {
+                    requesting = false;
+                }
             } else if (callback instanceof SaslExtensionsCallback wanted) {
                 wanted.extensions(new SaslExtensions(extensions));
             } else {
@@ -72,25 +81,25 @@ public abstract class TokenLogin implements AuthenticateCallbackHandler {
         }
     }
 
-    /** Reports failures through the callback: the login module drops the reason of an exception. */
-    private void supply(OAuthBearerTokenCallback wanted) {
-        unavailable = false;
+    /** Reports failures through the callback: the login module drops the reason of an exception. Returns a transient one. */
+    private @Nullable String supply(OAuthBearerTokenCallback wanted) {
         String problem;
         try {
             OAuthBearerToken token = token();
             if (token.lifetimeMs() > System.currentTimeMillis()) {
                 wanted.token(token);
-                return;
+                return null;
             }
             problem = "expired at " + Instant.ofEpochMilli(token.lifetimeMs());
         } catch (IllegalArgumentException e) {
             problem = "cannot be used: " + e.getMessage();
         } catch (IOException e) {
-            unavailable = !refused(e);
-            wanted.error("unavailable", withoutQuery("cannot get a token from " + origin + ": " + innermost(e)), null);
-            return;
+            String failure = withoutQuery("cannot get a token from " + origin + ": " + innermost(e));
+            wanted.error("unavailable", failure, null);
+            return refused(e) ? null : failure;
         }
         wanted.error("invalid_token", withoutQuery("the token from " + origin + " " + problem), null);
+        return null;
     }
 
     /** Some endpoints take a key in the query, and the JDK's errors repeat the URL. */

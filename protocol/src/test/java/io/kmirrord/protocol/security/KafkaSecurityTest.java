@@ -10,22 +10,31 @@ import io.kmirrord.protocol.Endpoint;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.Peer;
 import io.kmirrord.protocol.WireException;
+import io.kmirrord.testkit.process.Poll;
 import io.kmirrord.testkit.security.CertificateAuthority;
+import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.SaslHandshakeResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
+import org.apache.kafka.common.security.oauthbearer.internals.secured.BasicOAuthBearerToken;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -190,6 +199,44 @@ final class KafkaSecurityTest {
                     .failsWithin(Duration.ofSeconds(20))
                     .withThrowableThat()
                     .withMessageContaining("org/example/Missing");
+        }
+    }
+
+    /** Issues one token for a second, and is unreachable afterwards. */
+    public static final class OneToken extends TokenLogin {
+        private boolean issued;
+
+        @Override
+        protected OAuthBearerToken token() throws IOException {
+            if (issued) {
+                throw new ConnectException("Connection refused");
+            }
+            issued = true;
+            return new BasicOAuthBearerToken("abc", Set.of(), System.currentTimeMillis() + 1_000, "mirror", null);
+        }
+    }
+
+    @Test
+    void aTokenThatExpiresDuringAnOutageOfItsIssuerIsNotSent() {
+        Exchange accepting = broker(sent -> token(""));
+        try (KafkaSecurity security = KafkaSecurity.of(Map.of(
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "OAUTHBEARER",
+                "sasl.login.callback.handler.class",
+                OneToken.class.getName(),
+                "sasl.jaas.config",
+                OAuthBearerLoginModule.class.getName() + " required;"))) {
+            Supplier<Optional<Throwable>> attempt = () -> security.authenticate(accepting, PEER)
+                    .handle((session, error) -> Optional.ofNullable(error).map(Throwable::getCause))
+                    .toCompletableFuture()
+                    .join();
+            assertThat(attempt.get()).isEmpty();
+            assertThat(Poll.some(Duration.ofSeconds(30), attempt).orElseThrow())
+                    .hasMessageStartingWith("the token has expired")
+                    .isInstanceOfSatisfying(
+                            WireException.class, e -> assertThat(e.category()).isEqualTo(ErrorCategory.RETRY));
         }
     }
 }

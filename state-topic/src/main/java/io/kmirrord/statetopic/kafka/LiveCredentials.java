@@ -57,7 +57,7 @@ public final class LiveCredentials {
     private static Map<String, Object> merged(Map<String, Object> properties, Revision revision) {
         Map<String, Object> merged = select(properties, false);
         merged.putAll(revision.settings());
-        return merged;
+        return TokenRequests.observed(merged);
     }
 
     /** Returns the properties of clients that follow these credentials. */
@@ -80,7 +80,7 @@ public final class LiveCredentials {
     /**
      * Uses the credentials of other properties for all new connections, and reads their files again. Blocks.
      *
-     * @throws RuntimeException from Kafka's client if it cannot load them; nothing changes then
+     * @throws ClientException if Kafka's client cannot load them; nothing changes then
      */
     public synchronized void replace(Map<String, Object> properties) {
         Revision next = new Revision(latest.number() + 1, select(properties, true));
@@ -89,8 +89,10 @@ public final class LiveCredentials {
     }
 
     private ChannelBuilder load(Revision revision) {
-        return ClientUtils.createChannelBuilder(
-                new AdminClientConfig(merged(fixed, revision)), Time.SYSTEM, new LogContext());
+        return ClientException.explaining(
+                merged(fixed, revision),
+                current -> ClientUtils.createChannelBuilder(
+                        new AdminClientConfig(current), Time.SYSTEM, new LogContext()));
     }
 
     /** Returns the number of replacements so far. */
@@ -118,14 +120,15 @@ public final class LiveCredentials {
      * Creates a client whose later connections follow the live credentials in its properties, if there are any.
      *
      * @param path the private fields that lead from the client to its {@code NetworkClient}
+     * @throws ClientException if Kafka cannot create it
      */
     public static <C> C client(
             Map<String, Object> properties, Function<Map<String, Object>, C> factory, String... path) {
         if (!(properties.get(KEY) instanceof LiveCredentials live)) {
-            return factory.apply(properties);
+            return ClientException.explaining(TokenRequests.observed(properties), factory);
         }
         Revision first = live.latest;
-        C client = factory.apply(merged(properties, first));
+        C client = ClientException.explaining(merged(properties, first), factory);
         try {
             Object selector = AnswerLimit.member(AnswerLimit.member(client, path), "selector");
             Field builder = AnswerLimit.field(selector, "channelBuilder");

@@ -4,6 +4,7 @@ package io.kmirrord.statetopic.kafka;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateTopicException.Reason;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.errors.ApiException;
@@ -11,6 +12,7 @@ import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
@@ -46,6 +48,17 @@ public final class Problems {
                     Reason.UNREACHABLE,
                     what + ": " + text(cause) + ". The cluster limits the rate of new connections; retry",
                     cause);
+        }
+        Optional<ClientException> local = ClientException.in(cause)
+                .or(() -> cause instanceof SaslAuthenticationException
+                        ? TokenRequests.failure(config.clientProperties())
+                        : Optional.empty());
+        if (local.isPresent()) {
+            ClientException failure = local.get();
+            return new StateTopicException(
+                    failure.kind() == ClientException.Kind.REJECTED ? Reason.LOGIN_REFUSED : Reason.UNREACHABLE,
+                    what + ": " + failure.getMessage() + "; " + failure.remedy("the client's settings"),
+                    failure);
         }
         if (cause instanceof AuthenticationException) {
             return new StateTopicException(

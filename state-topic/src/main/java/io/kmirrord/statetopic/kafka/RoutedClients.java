@@ -109,6 +109,10 @@ public final class RoutedClients {
      * @throws KafkaException if the properties cannot be used
      */
     public static NetworkClient network(Map<String, Object> properties) {
+        return LiveCredentials.client(properties, RoutedClients::unroutedNetwork);
+    }
+
+    private static NetworkClient unroutedNetwork(Map<String, Object> properties) {
         AdminClientConfig config = new AdminClientConfig(properties);
         NetworkClient network = ClientUtils.createNetworkClient(
                 config,

@@ -9,6 +9,9 @@ public enum RehearsalReason {
     CREDENTIALS_UNUSABLE(
             "a daemon cannot authenticate on new connections to the destination",
             "correct kafka.sasl.* and kafka.ssl.* in the daemon's file, which needs no restart, or the user or certificate on the brokers"),
+    AUTHENTICATION_UNAVAILABLE(
+            "a daemon cannot renew its token or ticket for the destination",
+            "restore the OAuth token endpoint or the KDC, or the network to it; the credentials were not rejected"),
     PERMISSION_MISSING(
             "the daemons' principal lacks a permission on the destination",
             "grant the permission with kafka-acls.sh on the destination, and remove any ACL that denies it"),
