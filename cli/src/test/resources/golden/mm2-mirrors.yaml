@@ -6,6 +6,9 @@
 # * Pattern billing.v2 in topics of west matches only this name; in MirrorMaker 2 the dot matched any character.
 # * Pattern (?!internal).*-events in topics of west is not a valid RE2 pattern (invalid or unsupported Perl
 #   syntax): rewrite it before you run mirrorctl apply.
+# * Unlike MirrorMaker 2, mirror west also syncs WRITE and ALL, except on the topic * and on names and prefixes
+#   that cover kmirrord's topics or the own topics of east. Once it runs, `mirrorctl check west` names those ACLs,
+#   and the missing ones on groups and transactional ids.
 #
 # PROPERTY                               BECOMES        WHERE, OR WHY
 # east.producer.compression.type         no equivalent  batches are replicated unchanged, with their compression and transactions
@@ -54,9 +57,10 @@ mirrors:
       - heartbeats
       - .*\.heartbeats
     settings:
-      acls.exclude: "topic;*;WRITE;ALLOW;*,topic;*;ALL;ALLOW;*,topic;orders-tmp-.*;*;*;*"
+      acls.exclude: topic;orders-tmp-.*;*;*;*
       acls.include: "topic;orders-.*;*;*;*,topic;users;*;*;*,topic;billing.v2;*;*;*,topic;(?!internal).*-events;*;*;*"
       acls.sync.enabled: "true"
+      acls.write.scope: mirrored
       groups.exclude: console-consumer-.*
       groups.sync.interval.ms: "5000"
       replication.factor: "3"

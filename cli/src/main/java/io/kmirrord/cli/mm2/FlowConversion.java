@@ -4,6 +4,7 @@ package io.kmirrord.cli.mm2;
 import io.kmirrord.cli.definitions.MirrorDefinition;
 import io.kmirrord.cli.mm2.Mm2Properties.Flow;
 import io.kmirrord.cli.plan.PrefixedPatterns;
+import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.TopicNames;
 import java.util.ArrayList;
@@ -105,7 +106,7 @@ record FlowConversion(
         seconds("sync.group.offsets.interval.seconds", "groups.sync.interval.ms", settings);
     }
 
-    /** MirrorMaker 2 replicates the ACLs of its topics, except for write permissions. */
+    /** MirrorMaker 2 omits write permissions to protect its topics. Mirror topics are fenced, and producers need them after a failover. */
     private void acls(List<String> topics, List<String> excludes, Map<String, String> settings) {
         boolean scheduled = !properties
                 .ofFlow(flow, "sync.topic.acls.interval.seconds", "acls.sync.interval.ms")
@@ -123,9 +124,15 @@ record FlowConversion(
         } else if (synced) {
             settings.put("acls.sync.enabled", "true");
             settings.put("acls.include", String.join(",", rules(topics)));
-            var excluded = new ArrayList<>(List.of("topic;*;WRITE;ALLOW;*", "topic;*;ALL;ALLOW;*"));
-            excluded.addAll(rules(excludes));
-            settings.put("acls.exclude", String.join(",", excluded));
+            if (!excludes.isEmpty()) {
+                settings.put("acls.exclude", String.join(",", rules(excludes)));
+            }
+            settings.put(AclSettings.WRITE_SCOPE, "mirrored");
+            notes.add("Unlike MirrorMaker 2, mirror " + flow.name()
+                    + " also syncs WRITE and ALL, except on the topic * and on"
+                    + " names and prefixes that cover kmirrord's topics or the own topics of " + flow.target()
+                    + ". Once it runs, `mirrorctl check " + flow.name()
+                    + "` names those ACLs, and the missing ones on groups and transactional ids.");
             seconds("sync.topic.acls.interval.seconds", "acls.sync.interval.ms", settings);
         } else {
             List.of("sync.topic.acls.enabled", "sync.topic.acls.interval.seconds")

@@ -157,6 +157,15 @@ final class Mm2MigrationTest {
     }
 
     @Test
+    void writePermissionsAreSyncedForMirrorTopicsAndTheExceptionsAreNamed() {
+        assertThat(setting(mirror(Map.of()), "acls.exclude")).isEqualTo("default");
+        assertThat(setting(mirror(Map.of("topics.exclude", "tmp")), "acls.exclude"))
+                .isEqualTo("topic;tmp;*;*;*");
+        assertThat(setting(mirror(Map.of()), "acls.write.scope")).isEqualTo("mirrored");
+        assertThat(migrate(Map.of()).notes()).anyMatch(note -> note.contains("WRITE and ALL, except on the topic *"));
+    }
+
+    @Test
     void theDefaultReplicationFactorIsKeptAndNoted() {
         assertThat(setting(mirror(Map.of()), "replication.factor")).isEqualTo("2");
         assertThat(migrate(Map.of()).notes()).anyMatch(note -> note.contains("replication.factor=2"));

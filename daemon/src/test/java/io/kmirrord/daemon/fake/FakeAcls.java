@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class FakeAcls implements ClusterAcls {
     private final Set<AclBinding> acls = new HashSet<>();
     private final Set<String> users = new HashSet<>();
+    private final Set<String> topics = new HashSet<>();
     private final Map<AclBinding, AclRefusal> refused = new HashMap<>();
     private final List<String> changes = new ArrayList<>();
     private String clusterId;
@@ -67,6 +68,16 @@ public final class FakeAcls implements ClusterAcls {
     /** Returns the current ACLs. */
     public synchronized Set<AclBinding> present() {
         return Set.copyOf(acls);
+    }
+
+    /** Creates topics. */
+    public synchronized void topic(String... names) {
+        topics.addAll(List.of(names));
+    }
+
+    @Override
+    public synchronized CompletableFuture<Set<String>> topics() {
+        return CompletableFuture.completedFuture(Set.copyOf(topics));
     }
 
     /** Creates users. */

@@ -156,6 +156,9 @@ public enum SyncReason {
     INTERNAL_TOPIC(
             "the ACL covers internal topics of Kafka or kmirrord",
             "add the ACL manually if the destination needs it, or exclude it with acls.exclude"),
+    WRITES_OTHER_TOPICS(
+            "the ACL also allows writes to topics that are not mirrored, which acls.write.scope=mirrored rules out",
+            "run `mirrorctl check MIRROR`, which prints the ACLs for the mirror topics alone"),
     DENY_EVERYONE(
             "a DENY for all principals would lock out brokers and daemons",
             "add the ACL manually if the destination needs it, or exclude it with acls.exclude"),

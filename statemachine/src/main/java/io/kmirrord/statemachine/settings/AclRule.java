@@ -74,6 +74,12 @@ public record AclRule(String resourceType, String resourceName, String operation
         return found;
     }
 
+    /** Returns the rule as {@link #list} reads it. */
+    public String text() {
+        String type = resourceType.toLowerCase(Locale.ROOT).replace('_', '-');
+        return String.join(";", type, resourceName, operation, permission, principal);
+    }
+
     private static String given(String what, String text) {
         if (text.isBlank()) {
             throw new IllegalArgumentException("the " + what + " is empty; accepted: " + FORM + "; * means any");

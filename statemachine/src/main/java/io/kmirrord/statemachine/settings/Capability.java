@@ -31,7 +31,9 @@ public enum Capability {
     REHEARSAL("Rehearsal", "0.6.0"),
     DRILL_END_WITHOUT_SOURCE(REHEARSAL),
     SALVAGE_SCOPE(REHEARSAL),
-    FORGOTTEN_TOPICS_ITEM(REHEARSAL);
+    FORGOTTEN_TOPICS_ITEM(REHEARSAL),
+    ACL_WRITE_SCOPE("AclWriteScope", "0.7.0"),
+    BROKER_SETTINGS_ITEM("BrokerSettings", "0.7.0");
 
     private final String listed;
     private final String release;

@@ -218,6 +218,11 @@ public final class MirrorSetting {
                     "acls.include", List.of(), AclRule::list, "ACLs to sync; required if `acls.sync.enabled` is true");
     static final Setting<List<AclRule>> ACLS_EXCLUDE =
             TABLE.list().optional("acls.exclude", List.of(), AclRule::list, "ACLs to exclude from `acls.include`");
+    static final Setting<AclSettings.Writes> ACLS_WRITE_SCOPE = TABLE.since(Capability.ACL_WRITE_SCOPE)
+            .choice(
+                    AclSettings.WRITE_SCOPE,
+                    AclSettings.Writes.ALL,
+                    "[Write permissions](acls.md#write-permissions) that are synced: `all` that are selected, or only those that cover no other topics than `mirrored` ones");
     static final Setting<Long> ACLS_INTERVAL =
             TABLE.number("acls.sync.interval.ms", 60_000, 100, DAY_MS, "Interval between ACL syncs");
 

@@ -37,6 +37,14 @@ final class AclNotes {
                         + "; it is not synced: add it manually if the destination needs it, or exclude it with acls.exclude");
     }
 
+    static Skipped writesOtherTopics(AclBinding acl) {
+        return acl(
+                acl,
+                SyncReason.WRITES_OTHER_TOPICS,
+                "would also allow writes to topics that are not mirrored, so acls.write.scope=mirrored does not add it:"
+                        + " grant it on the mirror topics alone, or exclude it with acls.exclude");
+    }
+
     static Skipped vanished(AclBinding acl, String kept) {
         return acl(acl, SyncReason.ACLS_VANISHED, "vanished on the source with most other ACLs: " + kept);
     }

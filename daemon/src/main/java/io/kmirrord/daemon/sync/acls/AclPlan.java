@@ -57,7 +57,12 @@ public record AclPlan(
         for (AclBinding acl : AclTexts.sorted(situation.source())) {
             if (situation.scope().means(acl)) {
                 SyncReason blocked = ExcludedAcls.of(acl, situation, daemons).orElse(null);
-                if (blocked == null) {
+                // One that exists already stays: a topic that is created later must not cost clients their permission.
+                if (blocked == null
+                        && !situation.here().contains(acl)
+                        && situation.writes().isExceededBy(acl)) {
+                    skipped.add(AclNotes.writesOtherTopics(acl));
+                } else if (blocked == null) {
                     wanted.add(acl);
                 } else {
                     skipped.add(

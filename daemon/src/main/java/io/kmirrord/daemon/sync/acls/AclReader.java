@@ -78,12 +78,22 @@ public record AclReader(
                 ownTopics,
                 requested.policy(),
                 there.addressRanges(),
-                here.addressRanges());
+                here.addressRanges(),
+                writeScope(settings));
         AclPlan plan = VanishedAcls.delay(AclPlan.of(situation), situation, facts, state.nowMs());
         List<Skipped> users = plan.wanted().isEmpty()
                 ? List.of()
                 : AclUsers.notes(plan.wanted(), await(requested.acls()::users), await(destination::users));
         return new AclRound(facts, plan, plan.skipped(), new AclSides(situation, null, null)).with(users);
+    }
+
+    private WriteScope writeScope(AclSettings settings) {
+        if (settings.writes() == AclSettings.Writes.ALL) {
+            return WriteScope.UNRESTRICTED;
+        }
+        // Listed first: a mirror claims a topic before it creates it.
+        Set<String> listed = await(destination::topics);
+        return WriteScope.of(state.read(view -> WriteScope.mirroredTopics(view, state.mirror())), listed, ownTopics);
     }
 
     /** Another cluster's ACLs do not show which ACLs were removed on the source. */

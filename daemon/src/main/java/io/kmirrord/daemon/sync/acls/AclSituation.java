@@ -16,6 +16,7 @@ import org.apache.kafka.common.acl.AclBinding;
  * @param policy this host's restrictions, regardless of the mirror's settings
  * @param rangesThere whether the source matches ACLs for ranges of addresses
  * @param rangesHere the same for the destination
+ * @param writes the topics that a write permission may cover
  */
 public record AclSituation(
         Set<AclBinding> source,
@@ -25,7 +26,8 @@ public record AclSituation(
         Set<String> ownTopics,
         SourcePolicy policy,
         boolean rangesThere,
-        boolean rangesHere) {
+        boolean rangesHere,
+        WriteScope writes) {
     public AclSituation {
         source = Set.copyOf(source);
         here = Set.copyOf(here);
@@ -35,6 +37,6 @@ public record AclSituation(
     /** Creates a situation in which both clusters match address ranges, and this host allows every ACL. */
     public AclSituation(
             Set<AclBinding> source, Set<AclBinding> here, AclScope scope, AclMemory memory, Set<String> ownTopics) {
-        this(source, here, scope, memory, ownTopics, SourcePolicy.EVERYTHING, true, true);
+        this(source, here, scope, memory, ownTopics, SourcePolicy.EVERYTHING, true, true, WriteScope.UNRESTRICTED);
     }
 }

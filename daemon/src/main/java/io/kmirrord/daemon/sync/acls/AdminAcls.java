@@ -77,6 +77,11 @@ public record AdminAcls(Supplier<CompletableFuture<Admin>> admin) implements Clu
     }
 
     @Override
+    public CompletableFuture<Set<String>> topics() {
+        return admin.get().thenCompose(made -> Answers.future(made.listTopics().names()));
+    }
+
+    @Override
     public CompletableFuture<Boolean> mayAlter() {
         return admin.get()
                 .thenApply(made -> made.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true)))

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.sync.acls;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.acl.AclBinding;
 
@@ -14,6 +15,9 @@ public interface ClusterAcls {
 
     /** Requests the users that have a SCRAM credential. */
     CompletableFuture<UserAnswer> users();
+
+    /** Requests the names of the topics that our principal may describe. */
+    CompletableFuture<Set<String>> topics();
 
     /** Checks whether ACLs may be changed; true if the cluster does not report it. */
     CompletableFuture<Boolean> mayAlter();

@@ -5,16 +5,20 @@ import io.kmirrord.daemon.sync.acls.AclRefusal;
 import io.kmirrord.daemon.sync.acls.AclRound;
 import io.kmirrord.daemon.sync.acls.AclSituation;
 import io.kmirrord.daemon.sync.acls.AclTexts;
+import io.kmirrord.daemon.sync.acls.TopicGrants;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.diff.Difference;
 import io.kmirrord.statemachine.diff.Side;
 import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.diff.Unread;
+import io.kmirrord.statemachine.settings.AclSettings;
+import io.kmirrord.statetopic.AclScope;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.acl.AclBinding;
 import org.jspecify.annotations.Nullable;
@@ -44,14 +48,23 @@ public final class AclComparison {
         List<Difference> found = new ArrayList<>();
         String add = synced ? "the next sync adds it" : "acls.sync.enabled=true would add it";
         String remove = synced ? "the next sync removes it" : "added by the sync, which would remove it";
+        TopicGrants grants = new TopicGrants(compared.here());
         Map<String, String> blocked = new HashMap<>();
         round.plan().skipped().forEach(one -> blocked.put(one.name(), one.reason()));
         for (AclBinding acl : AclTexts.sorted(inScope(compared, compared.source(), compared.here()))) {
             boolean added = round.plan().added().contains(acl);
             String reason = blocked.getOrDefault(AclTexts.of(acl), "");
-            found.add(onlySource(
-                    acl, added ? add : "never synced (" + reason + ")", !added && !LACKING.contains(reason)));
+            boolean lacking = LACKING.contains(reason)
+                    || (reason.equals(SyncReason.WRITES_OTHER_TOPICS.name())
+                            && !grants.lacking(acl, compared.writes().mirrored())
+                                    .isEmpty());
+            found.add(onlySource(acl, added ? add : "never synced (" + reason + ")", !added && !lacking));
         }
+        hiddenByMigration(round, compared)
+                .forEach(acl -> found.add(onlySource(
+                        acl,
+                        "hidden by the acls.exclude of an earlier migrate-mm2; `check` prints the repair",
+                        false)));
         for (AclBinding acl : AclTexts.sorted(inScope(compared, compared.here(), compared.source()))) {
             boolean removed = round.plan().removed().contains(acl);
             if (removed || round.plan().vanished().containsKey(acl)) {
@@ -72,6 +85,19 @@ public final class AclComparison {
                         Side.DESTINATION,
                         "ACLs are not compared for a mirror with a topic prefix",
                         "compare them with kafka-acls.sh, and select the other subjects with --only")));
+    }
+
+    /** The operator did not choose that exclusion, so its effect is a difference. */
+    private static List<AclBinding> hiddenByMigration(AclRound round, AclSituation compared) {
+        return Optional.ofNullable(round.facts().settings())
+                .flatMap(AclSettings::withoutMigrationExcludes)
+                .map(settings -> new AclScope(settings.declaredOrAll()))
+                .map(repaired -> AclTexts.sorted(compared.source().stream()
+                        .filter(acl -> repaired.means(acl)
+                                && !compared.scope().means(acl)
+                                && !compared.here().contains(acl))
+                        .toList()))
+                .orElse(List.of());
     }
 
     private static Set<AclBinding> inScope(AclSituation compared, Set<AclBinding> one, Set<AclBinding> other) {

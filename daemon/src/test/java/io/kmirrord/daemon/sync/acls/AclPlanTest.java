@@ -122,7 +122,15 @@ final class AclPlanTest {
                 new AclScope(new AclSettings(true, AclRule.list(allowed), List.of(), 1)),
                 "/sources/west.properties on host h");
         return AclPlan.of(new AclSituation(
-                source, here, ALL, new AclMemory(own, Set.of(), Set.of()), Set.of(), policy, true, true));
+                source,
+                here,
+                ALL,
+                new AclMemory(own, Set.of(), Set.of()),
+                Set.of(),
+                policy,
+                true,
+                true,
+                WriteScope.UNRESTRICTED));
     }
 
     @Test
