@@ -5,6 +5,7 @@ import io.kmirrord.daemon.sync.groups.Brokers;
 import io.kmirrord.protocol.Endpoint;
 import io.kmirrord.statemachine.assessment.RehearsalReason;
 import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.kafka.BootstrapAddresses;
 import io.kmirrord.statetopic.kafka.ClientSettings;
 import io.kmirrord.statetopic.kafka.LiveCredentials;
 import io.kmirrord.statetopic.kafka.Login;
@@ -14,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
@@ -84,7 +84,7 @@ final class BrokerSteps {
                 .setAllowAutoTopicCreation(false)
                 .setIncludeTopicAuthorizedOperations(true)
                 .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName(config.stateTopic())));
-        return Stream.of(config.bootstrapServers().split(",", -1))
+        return BootstrapAddresses.of(config.clientProperties()).stream()
                 .map(Endpoint::parse)
                 .flatMap(address ->
                         send(new Node(-1, address.host(), address.port()), new MetadataRequest.Builder(request))

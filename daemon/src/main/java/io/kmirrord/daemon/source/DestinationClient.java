@@ -7,8 +7,8 @@ import io.kmirrord.protocol.WireConfig;
 import io.kmirrord.protocol.client.NettyWireClient;
 import io.kmirrord.protocol.net.NettyResources;
 import io.kmirrord.protocol.security.KafkaSecurity;
+import io.kmirrord.statetopic.kafka.BootstrapAddresses;
 import io.kmirrord.statetopic.kafka.LiveCredentials;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -26,10 +26,8 @@ public record DestinationClient(WireClient client, KafkaSecurity security) imple
      * @throws IllegalArgumentException if the properties cannot be used
      */
     public static DestinationClient open(Map<String, Object> properties, String name, NettyResources network) {
-        List<Endpoint> bootstrap = Arrays.stream(
-                        String.valueOf(properties.get("bootstrap.servers")).split(",", -1))
-                .map(Endpoint::parse)
-                .toList();
+        List<Endpoint> bootstrap =
+                BootstrapAddresses.of(properties).stream().map(Endpoint::parse).toList();
         WireConfig config = WireConfig.of(bootstrap, name, new Random());
         KafkaSecurity security = KafkaSecurity.of(resolved(LiveCredentials.current(properties)));
         return new DestinationClient(NettyWireClient.create(config.withSecurity(security), network), security);

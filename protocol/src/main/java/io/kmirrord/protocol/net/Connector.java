@@ -23,6 +23,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -70,8 +71,8 @@ final class Connector {
             Peer peer, EventLoop loop, Function<Assembled, CompletableFuture<T>> connected) {
         try {
             return CompletableFuture.supplyAsync(() -> resolve(peer), resources.resolvers())
-                    .thenComposeAsync(addresses -> tryInTurn(peer, loop, addresses, 0, new ArrayList<>()), loop)
-                    .thenCompose(connected);
+                    .thenComposeAsync(
+                            addresses -> tryInTurn(peer, loop, addresses, new ArrayList<>(), connected), loop);
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(
                     new WireException(ErrorCategory.FATAL, "the network threads have stopped", e));
@@ -86,12 +87,31 @@ final class Connector {
         }
     }
 
-    private CompletableFuture<Assembled> tryInTurn(
-            Peer peer, EventLoop loop, List<InetAddress> addresses, int next, List<String> failures) {
-        if (next == addresses.size()) {
+    private <T> CompletableFuture<T> tryInTurn(
+            Peer peer,
+            EventLoop loop,
+            List<InetAddress> addresses,
+            List<String> failures,
+            Function<Assembled, CompletableFuture<T>> connected) {
+        if (addresses.isEmpty()) {
             return CompletableFuture.failedFuture(unreachable(peer, String.join("; ", failures), null));
         }
-        CompletableFuture<Assembled> result = new CompletableFuture<>();
+        Supplier<CompletableFuture<T>> others =
+                () -> tryInTurn(peer, loop, addresses.subList(1, addresses.size()), failures, connected);
+        CompletableFuture<Assembled> accepted = new CompletableFuture<>();
+        CompletableFuture<T> result = new CompletableFuture<>();
+        Futures.onDone(accepted.thenCompose(connected), result::complete, error -> {
+            if (error.category() != ErrorCategory.RETRY) {
+                result.completeExceptionally(error);
+                return;
+            }
+            // A load balancer accepts connections even if its broker is down. This error says more than an unreachable
+            // address.
+            Futures.onDone(
+                    others.get(),
+                    result::complete,
+                    later -> result.completeExceptionally(later.category() == ErrorCategory.RETRY ? error : later));
+        });
         Assembled[] made = new Assembled[1];
         ChannelFuture connecting = resources
                 .bootstrap(loop, (int) config.connectTimeout().toMillis())
@@ -101,15 +121,15 @@ final class Connector {
                         made[0] = assemble(channel, peer);
                     }
                 })
-                .connect(new InetSocketAddress(
-                        addresses.get(next), peer.reachable().port()));
+                .connect(
+                        new InetSocketAddress(addresses.get(0), peer.reachable().port()));
         connecting.addListener(done -> {
             if (done.isSuccess()) {
-                result.complete(made[0]);
+                accepted.complete(made[0]);
                 return;
             }
             failures.add(withoutSystemCall(done.cause()));
-            Futures.pipe(tryInTurn(peer, loop, addresses, next + 1, failures), result);
+            Futures.pipe(others.get(), result);
         });
         return result;
     }

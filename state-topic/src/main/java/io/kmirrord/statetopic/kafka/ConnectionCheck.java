@@ -22,8 +22,7 @@ public final class ConnectionCheck {
     public static List<String> explain(StateTopicConfig config) {
         String configured = String.valueOf(config.clientProperties().getOrDefault("security.protocol", "PLAINTEXT"));
         List<String> problems = new ArrayList<>();
-        for (String part : config.bootstrapServers().split(",", -1)) {
-            String address = part.strip();
+        for (String address : BootstrapAddresses.of(config.clientProperties())) {
             try {
                 Optional<String> spoken = ListenerProbe.protocol(address);
                 if (spoken.isPresent() && !spoken.get().equalsIgnoreCase(configured)) {

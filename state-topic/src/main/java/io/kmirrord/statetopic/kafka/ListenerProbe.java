@@ -5,11 +5,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -38,9 +41,33 @@ public final class ListenerProbe {
      * authentication.
      *
      * @param address host:port
-     * @throws IOException if nothing accepts a connection at the address
+     * @throws IOException if nothing accepts a connection at any address of the host
      */
     public static Optional<String> protocol(String address) throws IOException {
+        int port = port(address);
+        return protocol(List.of(InetAddress.getAllByName(host(address))), port);
+    }
+
+    /** Tries a host's addresses in turn, because a load balancer accepts connections even if its broker is down. */
+    static Optional<String> protocol(List<InetAddress> addresses, int port) throws IOException {
+        List<IOException> failures = new ArrayList<>();
+        for (InetAddress address : addresses) {
+            try {
+                Optional<String> found = protocol(new InetSocketAddress(address, port));
+                if (found.isPresent()) {
+                    return found;
+                }
+            } catch (IOException e) {
+                failures.add(e);
+            }
+        }
+        if (failures.size() == addresses.size()) {
+            throw failures.get(0);
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> protocol(InetSocketAddress address) throws IOException {
         try (var socket = connect(address)) {
             var sasl = hasSasl(socket);
             if (sasl.isPresent()) {
@@ -48,8 +75,9 @@ public final class ListenerProbe {
             }
         }
         try (var plain = connect(address);
-                var socket = (SSLSocket)
-                        anyCertificate().getSocketFactory().createSocket(plain, host(address), port(address), true)) {
+                var socket = (SSLSocket) anyCertificate()
+                        .getSocketFactory()
+                        .createSocket(plain, address.getHostString(), address.getPort(), true)) {
             try {
                 socket.startHandshake();
             } catch (IOException e) {
@@ -60,10 +88,10 @@ public final class ListenerProbe {
         }
     }
 
-    private static Socket connect(String address) throws IOException {
+    private static Socket connect(InetSocketAddress address) throws IOException {
         var socket = new Socket();
         try {
-            socket.connect(new InetSocketAddress(host(address), port(address)), CONNECT_MS);
+            socket.connect(address, CONNECT_MS);
             socket.setSoTimeout(ANSWER_MS);
             return socket;
         } catch (IOException | RuntimeException e) {

@@ -15,6 +15,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.util.List;
+import java.util.Map;
 import javax.net.ServerSocketFactory;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -91,6 +93,28 @@ final class ListenerProbeTest {
             assertThat(ListenerProbe.protocol(saslSsl.address())).hasValue("SASL_SSL");
             aMissingAnswerIsExplained(plaintext.address(), saslSsl.address());
         }
+    }
+
+    @Test
+    void aDeadAddressOfANameIsSkipped() throws Exception {
+        try (var listener = new Listener(ServerSocketFactory.getDefault(), ILLEGAL_SASL_STATE)) {
+            List<InetAddress> addresses =
+                    List.of(InetAddress.getByAddress(new byte[] {127, 0, 0, 2}), InetAddress.getLoopbackAddress());
+            assertThat(ListenerProbe.protocol(addresses, listener.server.getLocalPort()))
+                    .hasValue("PLAINTEXT");
+            assertThat(ConnectionCheck.explain(StateTopicConfig.of("PLAINTEXT://" + listener.address() + ",")))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void canonicalNamesReplaceTheEntriesOnlyOnRequest() {
+        String servers = "SSL://127.0.0.1:1, invalid";
+        assertThat(BootstrapAddresses.of(Map.of("bootstrap.servers", servers)))
+                .containsExactly("127.0.0.1:1", "invalid");
+        assertThat(BootstrapAddresses.of(Map.of(
+                        "bootstrap.servers", servers, "client.dns.lookup", "resolve_canonical_bootstrap_servers_only")))
+                .containsExactly(InetAddress.getLoopbackAddress().getCanonicalHostName() + ":1", "invalid");
     }
 
     private static void aMissingAnswerIsExplained(String plaintext, String saslSsl) {

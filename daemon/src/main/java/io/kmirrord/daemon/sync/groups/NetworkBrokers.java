@@ -4,6 +4,7 @@ package io.kmirrord.daemon.sync.groups;
 import io.kmirrord.protocol.net.Call;
 import io.kmirrord.statetopic.kafka.AnswerLimit;
 import io.kmirrord.statetopic.kafka.LiveCredentials;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,10 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.ApiVersions;
 import org.apache.kafka.clients.ClientResponse;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.DefaultHostResolver;
+import org.apache.kafka.clients.HostResolver;
 import org.apache.kafka.clients.ManualMetadataUpdater;
 import org.apache.kafka.clients.NetworkClient;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -41,10 +44,20 @@ public final class NetworkBrokers implements Brokers {
     /** The client has one connection for each node id, so each of our connections has an id of its own. */
     private final Map<String, Node> connections = new HashMap<>();
 
+    /** The number of addresses among which the client chooses, by host. */
+    private final Map<String, Integer> addresses = new HashMap<>();
+
+    /** The attempts to open a connection in the current exchange, until it has sent a request. Each uses its host's next address. */
+    private final Map<Node, Integer> attempts = new HashMap<>();
+
     private int next;
 
     /** @param known the live brokers; not empty */
     public NetworkBrokers(Map<String, Object> settings, String clientId, Collection<Node> known) {
+        this(settings, clientId, known, new DefaultHostResolver());
+    }
+
+    NetworkBrokers(Map<String, Object> settings, String clientId, Collection<Node> known, HostResolver resolver) {
         this.known = List.copyOf(known);
         client = LiveCredentials.client(
                 settings,
@@ -61,9 +74,16 @@ public final class NetworkBrokers implements Brokers {
                         REQUEST_TIMEOUT_MS,
                         null,
                         new ManualMetadataUpdater(List.of()),
-                        new DefaultHostResolver(),
+                        host -> counted(host, resolver.resolve(host)),
                         null,
                         null)));
+    }
+
+    /** Kafka's client uses only the family of the first address. */
+    private InetAddress[] counted(String host, InetAddress[] resolved) {
+        addresses.put(host, (int)
+                Stream.of(resolved).filter(resolved[0].getClass()::isInstance).count());
+        return resolved;
     }
 
     @Override
@@ -77,6 +97,7 @@ public final class NetworkBrokers implements Brokers {
 
     @Override
     public Map<String, AbstractResponse> exchange(Map<String, Call> calls, int most) {
+        attempts.clear();
         Map<Node, Backlog> backlogs = new HashMap<>();
         for (Map.Entry<String, Call> call : calls.entrySet()) {
             Node broker = call.getValue().broker();
@@ -109,7 +130,11 @@ public final class NetworkBrokers implements Brokers {
     private void send(Backlog backlog, Map<String, ClientResponse> responses) {
         long nowMs = Time.SYSTEM.milliseconds();
         for (Node connection : backlog.connections()) {
+            if (client.connectionDelay(connection, nowMs) == 0) {
+                attempts.merge(connection, 1, Integer::sum);
+            }
             if (!backlog.calls().isEmpty() && client.ready(connection, nowMs)) {
+                attempts.remove(connection);
                 Map.Entry<String, Call> call = backlog.calls().remove();
                 client.send(
                         client.newClientRequest(
@@ -129,7 +154,9 @@ public final class NetworkBrokers implements Brokers {
         if (rejected != null) {
             throw rejected;
         }
-        return client.connectionFailed(connection);
+        Integer tried = attempts.get(connection);
+        return client.connectionFailed(connection)
+                && (tried == null || tried >= addresses.getOrDefault(connection.host(), 1));
     }
 
     private static Map<String, AbstractResponse> bodies(Map<String, ClientResponse> responses) {

@@ -8,6 +8,7 @@ import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.WireVersion;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import kafka.server.SharedServer;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.AuthenticationException;
@@ -96,6 +98,23 @@ final class ControllerProbe {
                 .orElseThrow(() -> new IOException("the broker does not know its address"));
         Selector open = selector != null ? selector : node.line().controllerSelector(shared, MAX_RESPONSE_BYTES);
         selector = open;
+        InetAddress[] resolved = InetAddress.getAllByName(address.host());
+        // Kafka's channel tries the addresses of the first one's family in turn.
+        List<InetAddress> usable =
+                Stream.of(resolved).filter(resolved[0].getClass()::isInstance).toList();
+        for (int next = 0; ; next++) {
+            try {
+                return exchange(open, address, usable.get(next), TIMEOUT_NS / usable.size());
+            } catch (IOException e) {
+                if (next == usable.size() - 1) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private AllocateProducerIdsResponseData exchange(Selector open, Node address, InetAddress resolved, long timeoutNs)
+            throws IOException {
         String id = address.idString();
         Request hello = new Request.Hello(WireVersion.MIN, WireVersion.MAX, "node " + node.nodeId());
         AllocateProducerIdsRequest request = new AllocateProducerIdsRequest.Builder(
@@ -103,11 +122,11 @@ final class ControllerProbe {
                 .build((short) 0);
         RequestHeader header =
                 new RequestHeader(request.apiKey(), request.version(), "kmirrord-bridge-" + node.nodeId(), 0);
-        long deadlineNs = System.nanoTime() + TIMEOUT_NS;
+        long deadlineNs = System.nanoTime() + timeoutNs;
         try {
             open.connect(
                     id,
-                    new InetSocketAddress(address.host(), address.port()),
+                    new InetSocketAddress(resolved, address.port()),
                     Selectable.USE_DEFAULT_BUFFER_SIZE,
                     Selectable.USE_DEFAULT_BUFFER_SIZE);
             pollUntil(open, address, deadlineNs, () -> open.connected().contains(id));
