@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("packages")
 final class GuidesIT {
     private static final String TOPIC = "orders";
-    private static final String EMPTY = "refunds";
+    private static final String REFUNDS = "refunds";
     private static final String MIRRORCTL = "mirrorctl --bootstrap-server kafka-1.east:9092 ";
     private static final String DENY_WRITES = "kafka-acls.sh --bootstrap-server kafka-1.west:9092 --add"
             + " --deny-principal 'User:*' --operation Write --topic orders";
@@ -49,8 +51,8 @@ final class GuidesIT {
                             "mirrorctl end-drill west --dry-run",
                             drill,
                             "mirrorctl start west --topics refunds --overwrite-local",
-                            () -> drillWithAnEmptyTopic(west, east)));
-            assertThat(east.read(EMPTY)).isEmpty();
+                            () -> drillThatDeletesRecords(west, east)));
+            assertThat(east.read(REFUNDS)).containsExactly("mirrored-0");
             east.awaitSame(west, TOPIC);
 
             west.commitEnds("shop", TOPIC);
@@ -80,13 +82,20 @@ final class GuidesIT {
         }
     }
 
-    /** Drills a full and an empty topic together: the first resumes, and the second fails. */
-    private static void drillWithAnEmptyTopic(KafkaHost west, KafkaHost east) throws Exception {
-        west.createTopic(EMPTY, 3);
+    /** Drills two topics together: the first resumes, and the second fails, because the drill has deleted its mirrored record. */
+    private static void drillThatDeletesRecords(KafkaHost west, KafkaHost east) throws Exception {
+        west.createTopic(REFUNDS, 3);
+        west.write(new TopicPartition(REFUNDS, 0), 1, "mirrored");
         east.host().ok(MIRRORCTL + "start west --topics refunds");
+        east.awaitSame(west, REFUNDS);
         east.host().ok(MIRRORCTL + "failover west --topics orders,refunds --drill --yes");
         east.write(FIRST, 1, "second drill");
-        east.write(new TopicPartition(EMPTY, 0), 1, "second drill");
+        east.write(new TopicPartition(REFUNDS, 0), 1, "second drill");
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", east.bootstrapServers()))) {
+            admin.deleteRecords(Map.of(new TopicPartition(REFUNDS, 0), RecordsToDelete.beforeOffset(1)))
+                    .all()
+                    .get();
+        }
         Tool start = east.host().run(MIRRORCTL + "end-drill west --yes");
         assertThat(start.output()).contains("CUT_TO_EMPTY");
         assertThat(start.exitCode()).isEqualTo(7);

@@ -10,7 +10,6 @@ import io.kmirrord.statemachine.decision.CutLimits;
 import io.kmirrord.statemachine.decision.EpochExchange;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
-import io.kmirrord.statemachine.decision.FollowedStart;
 import io.kmirrord.statemachine.decision.LocalLog;
 import io.kmirrord.statemachine.decision.PlannedCut;
 import java.util.List;
@@ -57,7 +56,7 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
     /** A log that has only a drill's records restarts without consent, because no mirrored record is lost. */
     private Step backTo(LocalLog log, long lmo) {
         return log.isEmpty() || log.logStart() >= lmo
-                ? decide(log, new CutDecision.Cut(new PlannedCut(lmo, true, log.lastEpoch(), -1)))
+                ? decide(log, CutDecision.restart(log, lmo))
                 : decide(log, CutDecision.decide(log, lmo, lmo, consent()));
     }
 
@@ -119,7 +118,9 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
                     new Effect.AskSourceEpoch(core.effectId(), ask.epoch()));
         }
         long agreed = ((EpochExchange.Agreed) progress).offset();
-        CutDecision decision = CutDecision.decide(log, agreed, at.base().sourceLogStart(), consent());
+        CutDecision decision = agreed < log.leo() && bounds().wasEmptyAtStop(log)
+                ? CutDecision.restart(log, at.base().sourceLogStart())
+                : CutDecision.decide(log, agreed, at.base().sourceLogStart(), consent());
         boolean removes = decision instanceof CutDecision.Cut cut
                 ? !cut.cut().restart()
                 : decision instanceof CutDecision.Nothing && at.base().sourceLogStart() > log.leo();
@@ -268,14 +269,7 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         Core noted = missed ? core.withMemory(core.memory().withGap(end, start)) : core;
         Aligner on = new Aligner(owner, state.with(noted), at, now);
         boolean shrinks = core.settings().shrinkDelayMs() > 0
-                && (core.memory().heldSinceMs() != 0
-                        || new FollowedStart.Logs(
-                                        log.logStart(),
-                                        log.leo(),
-                                        start,
-                                        at.base().sourceLogEnd(),
-                                        core.memory().offsetGaps()::without)
-                                .shrink());
+                && (core.memory().heldSinceMs() != 0 || bounds().mayRetainLess(log, start));
         Step step = !log.isEmpty() && (shrinks || isHistory(log))
                 ? on.measure(log, restart, "the source keeps much less than this copy, and begins behind it")
                 : on.cut(restart, log.leo(), "begins where the source does");

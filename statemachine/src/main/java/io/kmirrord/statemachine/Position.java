@@ -24,4 +24,9 @@ public record Position(String sourceClusterId, int lme, long lmo, int stopEpoch,
     public boolean isKnown() {
         return lmo >= 0;
     }
+
+    /** Returns whether the log had no batch at the stop. That includes an expired log, whose last leader epoch the fence removes. */
+    public boolean wasEmpty() {
+        return isKnown() && lme < 0;
+    }
 }

@@ -50,6 +50,11 @@ public sealed interface SourcePosition {
         public Known(int lme, long lmo, long contactMs) {
             this(lme, lmo, contactMs, 0, -1, 0, OffsetGaps.NONE);
         }
+
+        /** See {@link Position#wasEmpty}. */
+        public boolean wasEmpty() {
+            return lmo >= 0 && lme < 0;
+        }
     }
 
     /**

@@ -35,8 +35,16 @@ public record Divergence(List<Tail> tails, Set<String> unused) {
      * The end of a log.
      *
      * @param from the first offset that was not replicated
+     * @param wasEmpty whether the mirror partition was empty at the failover
      */
-    record Tail(TopicPartition partition, long from, long contactMs, LogOffsets log) {
+    record Tail(TopicPartition partition, long from, boolean wasEmpty, long contactMs, LogOffsets log) {
+
+        private Obstacle obstacle(Obstacle checked) {
+            if (first() > log.start()) {
+                return checked.writtenAfter(contactMs);
+            }
+            return wasEmpty ? TruncationForecast.emptyAtStop(checked) : TruncationForecast.WHOLE_LOG;
+        }
 
         /** Returns the first offset to truncate that retention has not deleted. */
         long first() {
@@ -80,6 +88,7 @@ public record Divergence(List<Tail> tails, Set<String> unused) {
                 Tail tail = new Tail(
                         partition,
                         topic.lmo(partition.partition()),
+                        topic.wasEmpty(partition.partition()),
                         topic.contactMs(partition.partition()),
                         Objects.requireNonNull(onReturned.get(partition)));
                 if (tail.log().end() > tail.first()) {
@@ -139,11 +148,8 @@ public record Divergence(List<Tail> tails, Set<String> unused) {
         }
         Map<Truncation, Obstacle> checked = check.apply(List.copyOf(planned.keySet()));
         Map<String, Obstacle> found = new HashMap<>();
-        planned.forEach((truncation, tail) -> found.put(
-                tail.partition().toString(),
-                tail.first() == tail.log().start()
-                        ? TruncationForecast.WHOLE_LOG
-                        : Objects.requireNonNull(checked.get(truncation)).writtenAfter(tail.contactMs())));
+        planned.forEach((truncation, tail) ->
+                found.put(tail.partition().toString(), tail.obstacle(Objects.requireNonNull(checked.get(truncation)))));
         return new TruncationForecast(found);
     }
 

@@ -58,6 +58,12 @@ record MirrorTopic(MirrorSnapshot mirror, DesiredTopic desired) {
         return position == null ? 0 : Math.max(0, position.lmo());
     }
 
+    /** See {@link Position#wasEmpty}. */
+    boolean wasEmpty(int partition) {
+        Position position = position(partition);
+        return position != null && position.wasEmpty();
+    }
+
     /** Returns when the partition last had all records of its source; 0 if that is unknown. */
     long contactMs(int partition) {
         Position position = position(partition);

@@ -31,6 +31,7 @@ final class Effects {
     private final Salvage salvage;
     private final GroupSettling settling;
     private final DrillEffects drills;
+    private final LogSampler sampler;
 
     Effects(
             BridgeEffects local,
@@ -40,7 +41,8 @@ final class Effects {
             StateEffects states,
             Salvage salvage,
             GroupSettling settling,
-            DrillEffects drills) {
+            DrillEffects drills,
+            LogSampler sampler) {
         this.local = local;
         this.truncations = new TruncationPacer(local);
         this.marks = marks;
@@ -50,6 +52,7 @@ final class Effects {
         this.salvage = salvage;
         this.settling = settling;
         this.drills = drills;
+        this.sampler = sampler;
     }
 
     /**
@@ -113,6 +116,10 @@ final class Effects {
     /** See {@link BridgeEffects#cleanerLimit}. */
     CompletableFuture<Long> cleanerLimit(MirrorPartition partition) {
         return local.cleanerLimit(partition);
+    }
+
+    LogStartWatch.Counter recordCounter(MirrorPartition partition) {
+        return (logs, lastEpoch) -> sampler.count(partition, logs, lastEpoch);
     }
 
     /** See {@link SourceEffects#confirmAccess}. */

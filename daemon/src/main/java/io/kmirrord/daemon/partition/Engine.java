@@ -19,6 +19,7 @@ import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateTopic;
+import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -60,6 +61,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
     private final LimitedTopics limited = new LimitedTopics();
     private final ExecutorService salvaging = Salvage.threads();
     private final ExecutorService rewinding = Salvage.threads();
+    private final ExecutorService sampling = Threads.pool("kmirrord-sample", 1);
     private final LeadershipLookup lookup;
     private final MirrorSources sources;
     private final MarkPolicy marks;
@@ -85,7 +87,8 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
                 new StateEffects(parts.topic(), parts.writer()),
                 new Salvage(parts.salvages(), parts.salvaged(), local, salvaging, rewinding),
                 parts.settling(),
-                new DrillEffects(parts.topic(), local, parts.controller(), parts.settling()));
+                new DrillEffects(parts.topic(), local, parts.controller(), parts.settling()),
+                new LogSampler(local, compacted, sampling));
         queues.forEach(queue -> shards.add(new EngineShard(queue, parts, effects, compacted, limited)));
         lookup = new LeadershipLookup(parts, compacted);
         parts.node()
@@ -449,6 +452,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         parts.node().post(sources::close);
         shards.forEach(EngineShard::close);
         salvaging.shutdownNow();
+        sampling.shutdownNow();
         rewinding.shutdownNow();
     }
 }

@@ -4,14 +4,36 @@ package io.kmirrord.daemon.partition;
 import io.kmirrord.daemon.replication.Progress;
 import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.Settings;
+import io.kmirrord.statemachine.decision.EpochBlocks;
 import io.kmirrord.statemachine.decision.FollowedStart;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Decides when the log start offset of a mirror partition follows that of its source. Used by one thread. */
 final class LogStartWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(LogStartWatch.class);
+
+    /** Measures logs by their records instead of their offsets. */
+    interface Counter {
+        CompletableFuture<FollowedStart.Logs> count(FollowedStart.Logs logs, int lastEpoch);
+    }
+
+    private final Counter counter;
+    private @Nullable CompletableFuture<FollowedStart.Logs> counting;
+
+    /** Whether a decision has used the result of {@link #counting}. */
+    private boolean judged;
+
     private FollowedStart followed = FollowedStart.LEVEL;
     private @Nullable DelayedLogStart delayed;
+
+    LogStartWatch(Counter counter) {
+        this.counter = counter;
+    }
 
     /**
      * Returns the source's log start offset that the mirror partition may follow, -1 if there is none yet.
@@ -32,6 +54,7 @@ final class LogStartWatch {
 
     /** Forgets what the source has reported, because its offsets may be reused. */
     void reset() {
+        counting = null;
         delayed = null;
     }
 
@@ -58,12 +81,49 @@ final class LogStartWatch {
         if (there <= Math.max(progress.log().start(), kept)) {
             followed = FollowedStart.LEVEL;
         } else if (there > start) {
-            FollowedStart.Logs logs =
-                    new FollowedStart.Logs(start, progress.log().end(), there, end, memory.offsetGaps()::without);
+            int lastEpoch = progress.log().lastEpoch();
+            // The offsets that are not replicated yet may be an offset gap.
+            long keptEnd = EpochBlocks.hasStopBetween(lastEpoch, memory.highestSourceEpoch())
+                    ? Math.min(end, progress.log().end())
+                    : end;
+            FollowedStart.Logs offsets =
+                    new FollowedStart.Logs(start, progress.log().end(), there, keptEnd, memory.offsetGaps()::without);
+            FollowedStart.Logs logs = settings.shrinkDelayMs() == 0 ? offsets : counted(offsets, lastEpoch);
+            if (logs == null) {
+                return FollowedStart.recorded(memory.heldSinceMs(), memory.heldStart());
+            }
             followed = followed.next(logs, settingSinceMs.getAsLong(), settings.shrinkDelayMs(), nowMs);
         } else if (there > progress.mayStartAt()) {
             followed = followed.to(there);
         }
         return followed;
+    }
+
+    /**
+     * Returns null until the records are counted. The result has the source's log start offset of when the count started, so that continuous
+     * deletions cannot keep it from ever being used.
+     */
+    private FollowedStart.@Nullable Logs counted(FollowedStart.Logs now, int lastEpoch) {
+        judged &= counting != null;
+        CompletableFuture<FollowedStart.Logs> count = counting == null ? counter.count(now, lastEpoch) : counting;
+        counting = count.isDone() ? null : count;
+        if (counting != null) {
+            return null;
+        }
+        FollowedStart.Logs then;
+        try {
+            then = count.join();
+        } catch (CompletionException e) {
+            LOG.info(
+                    "the records before offset {} could not be counted; retrying: {}", now.sourceStart(), e.toString());
+            return null;
+        }
+        boolean current = then.sourceStart() == now.sourceStart();
+        if (!current && (judged || then.sourceStart() <= now.copyStart() || then.sourceStart() > now.sourceStart())) {
+            return counted(now, lastEpoch);
+        }
+        counting = count;
+        judged = true;
+        return new FollowedStart.Logs(now.copyStart(), now.copyEnd(), then.sourceStart(), now.sourceEnd(), then.used());
     }
 }

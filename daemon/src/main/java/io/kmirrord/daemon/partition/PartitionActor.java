@@ -86,7 +86,7 @@ final class PartitionActor {
 
     private CopyAge age = new CopyAge(-1);
     private Allowance allowance = new Allowance();
-    private final LogStartWatch logStart = new LogStartWatch();
+    private final LogStartWatch logStart;
     /** The last progress of earlier replications; null if there was none. */
     private @Nullable Progress progressBefore;
 
@@ -116,6 +116,7 @@ final class PartitionActor {
         this.nowMs = nowMs;
         this.random = random;
         tombstones = new TombstoneGuard(queue, lag -> effects.tombstoneDeadline(partition, lag), nowMs);
+        logStart = new LogStartWatch(effects.recordCounter(partition));
         state = new PartitionState.Unknown(partition.id());
         line = new EffectQueue(queue, this::run, PartitionActor::failure, this::handle, partition, observer);
         reauthentication =

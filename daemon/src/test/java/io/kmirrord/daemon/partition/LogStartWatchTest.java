@@ -13,24 +13,32 @@ import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Settings;
 import io.kmirrord.statemachine.Touch;
+import io.kmirrord.statemachine.decision.EpochBlocks;
 import io.kmirrord.statemachine.decision.FollowedStart;
 import io.kmirrord.statemachine.decision.PlannedCut;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class LogStartWatchTest {
     private static final long HELD = 5_000;
     private static final long DAY = 86_400_000;
+    private static final LogStartWatch.Counter BY_OFFSETS = (logs, epoch) -> CompletableFuture.completedFuture(logs);
 
-    private final LogStartWatch watch = new LogStartWatch();
+    private final LogStartWatch watch = new LogStartWatch(BY_OFFSETS);
 
     /** Checks a mirror partition with offsets 0 to 2100, whose log start has been held back since the source deleted 0 to 999. */
     private FollowedStart check(long sourceEnd, long sourceStart, long nowMs) {
         LogEnd log = new LogEnd(1, 0, 2100, 2100, 3);
         Progress progress = new Progress(log, List.of(), 0, true, sourceEnd, sourceStart, false, 0);
-        Memory memory = new Memory(
+        return watch.check(progress, sourceStart, mirrored(HELD, 1000, -1), () -> 0, delayed(DAY), nowMs);
+    }
+
+    private static Memory mirrored(long heldSinceMs, long heldStart, int sourceEpoch) {
+        return new Memory(
                 Touch.MIRRORED,
                 "source",
                 null,
@@ -41,17 +49,16 @@ final class LogStartWatchTest {
                 Gaps.NONE,
                 -1,
                 Cuts.NONE,
-                HELD,
-                1000,
+                heldSinceMs,
+                heldStart,
                 0,
                 0,
                 Anchor.NONE,
                 0,
-                -1,
+                sourceEpoch,
                 OffsetGaps.NONE,
                 Continuity.NONE,
                 false);
-        return watch.check(progress, sourceStart, memory, () -> 0, delayed(DAY), nowMs);
     }
 
     private static Settings delayed(long delayMs) {
@@ -129,12 +136,56 @@ final class LogStartWatchTest {
         Memory memory = Memory.beginning(null)
                 .withPlannedCut(new PlannedCut(firstOffset, true, -1, 0))
                 .withPlannedCut(null);
-        return new LogStartWatch().check(progress, 60, memory, () -> 0, delayed(DAY), HELD);
+        return new LogStartWatch(BY_OFFSETS).check(progress, 60, memory, () -> 0, delayed(DAY), HELD);
     }
 
     @Test
     void theRecordedFirstOffsetDistinguishesAFirstBatchFromADeletion() {
         assertThat(afterACrash(60).mayStartAt()).isEqualTo(60);
         held(afterACrash(0));
+    }
+
+    private final List<CompletableFuture<FollowedStart.Logs>> counts = new ArrayList<>();
+    private final LogStartWatch counting = new LogStartWatch((logs, epoch) -> {
+        counts.add(new CompletableFuture<>());
+        return counts.get(counts.size() - 1);
+    });
+
+    private FollowedStart deleted(long sourceStart) {
+        Progress progress =
+                new Progress(new LogEnd(1, 0, 2100, 2100, 3), List.of(), 0, true, 2100, sourceStart, false, 0);
+        return counting.check(progress, sourceStart, Memory.beginning(null), () -> 0, delayed(DAY), HELD);
+    }
+
+    @Test
+    void aDeletionIsNotFollowedBeforeItsRecordsAreCounted() {
+        assertThat(deleted(100).mayStartAt()).isNegative();
+        counts.get(0).completeExceptionally(new IllegalStateException("not the leader"));
+        assertThat(deleted(100).mayStartAt()).isNegative();
+        assertThat(deleted(100).heldSinceMs()).isZero();
+        counts.get(1).complete(new FollowedStart.Logs(0, 2100, 100, 2100, offset -> Math.min(offset, 110)));
+        held(deleted(100));
+        held(deleted(100));
+        assertThat(counts).hasSize(2);
+    }
+
+    @Test
+    void aCountCoversOnlyTheDeletionForWhichItStarted() {
+        deleted(100);
+        counts.get(0).complete(new FollowedStart.Logs(0, 2100, 100, 2100));
+        assertThat(deleted(200).mayStartAt()).isEqualTo(100);
+        assertThat(deleted(200).mayStartAt()).isNegative();
+        assertThat(counts).hasSize(2);
+    }
+
+    @Test
+    void offsetsAfterAStopThatIsNotReplicatedYetDoNotCountAsRetained() {
+        Progress progress =
+                new Progress(new LogEnd(1, 0, 1000, 1000, 3), List.of(), 0, true, 2_000_001_010, 900, false, 0);
+        Memory stopped = mirrored(0, 0, EpochBlocks.BLOCK);
+        held(watch.check(progress, 900, stopped, () -> 0, delayed(DAY), HELD));
+        assertThat(watch.check(progress, 900, mirrored(0, 0, 3), () -> 0, delayed(DAY), HELD)
+                        .mayStartAt())
+                .isEqualTo(900);
     }
 }

@@ -80,10 +80,19 @@ record UnevenSites(Site west, Site east, Path clustersFile) {
 
     /** Runs {@code mirrorctl --cluster} with the rest of a line, and returns its output. */
     String run(int exitCode, String line) {
-        Console run =
-                Console.in(Map.of("MIRRORCTL_CLUSTERS", clustersFile.toString()), ("--cluster " + line).split(" ", -1));
+        Console run = console(line);
         assertThat(run.exitCode()).as(line + "\n" + run.out() + run.err()).isEqualTo(exitCode);
         return run.out() + run.err();
+    }
+
+    /** Like {@link #run}, whatever the exit code. */
+    String output(String line) {
+        Console run = console(line);
+        return run.out() + run.err();
+    }
+
+    private Console console(String line) {
+        return Console.in(Map.of("MIRRORCTL_CLUSTERS", clustersFile.toString()), ("--cluster " + line).split(" ", -1));
     }
 
     /** Creates a topic of one partition on west. The first replica leads. */

@@ -177,17 +177,11 @@ class OneBrokerIT {
         assertThat(ok("start", "west", "--dry-run").out())
                 .contains("would cut many-0: 1 record, about ", ", newest 20");
         requireStates("STOPPED");
-        // A topic that was never written to on the source now has only local records, so the operator must consent to
-        // their removal. The other topics lose the mark and the local record, whether or not the list of salvages shows
-        // that yet.
-        assertThat(mirrorctl(ExitCode.PARTIAL, "start", "west", "--confirm-loss", "3")
-                        .out())
-                .contains("CUT_TO_EMPTY")
-                .contains("records cut: 2 (")
-                .contains("in 2 truncations)");
-        assertThat(ok("start", "west", "--topics", "empty", "--overwrite-local").out())
-                .contains("records cut: 1 (")
-                .contains("in 1 truncation)");
+        // Each topic loses the mark and the local record, whether or not the list of salvages shows that yet. A topic
+        // that was empty at the stop needs no further consent.
+        assertThat(ok("start", "west", "--confirm-loss", "3").out())
+                .contains("records cut: 3 (")
+                .contains("in 3 truncations)");
         requireStates("MIRRORING");
         awaitLevel();
     }

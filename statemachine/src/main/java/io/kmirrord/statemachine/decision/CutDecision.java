@@ -59,7 +59,12 @@ public sealed interface CutDecision {
         if (!consent.overwriteLocal() && !log.controlOnly()) {
             return new Refused(new Failure(CUT_TO_EMPTY, what));
         }
-        return new Cut(new PlannedCut(Math.max(sourceLogStart, 0), true, log.lastEpoch(), -1));
+        return restart(log, sourceLogStart);
+    }
+
+    /** Empties a log that then starts at an offset. The caller knows that this needs no consent; the limits still apply. */
+    static CutDecision restart(LocalLog log, long offset) {
+        return new Cut(new PlannedCut(Math.max(offset, 0), true, log.lastEpoch(), -1));
     }
 
     /**

@@ -23,6 +23,11 @@ public final class EpochBlocks {
 
     private EpochBlocks() {}
 
+    /** Returns whether a stop, which can have left an offset gap, lies between two leader epochs. */
+    public static boolean hasStopBetween(int earlier, int later) {
+        return later / BLOCK > earlier / BLOCK;
+    }
+
     /** Returns whether a DLE is too low to append batches of a source leader epoch. */
     public static boolean mustRaise(int dle, int sourceLeaderEpoch) {
         return dle <= sourceLeaderEpoch;

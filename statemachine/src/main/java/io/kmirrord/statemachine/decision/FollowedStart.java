@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.decision;
 
+import java.util.List;
+import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -16,15 +18,27 @@ import java.util.function.LongUnaryOperator;
  */
 public record FollowedStart(long heldSinceMs, long dueStart, long seenStart, long mayStartAt) {
 
+    /** The offsets of a batch, of which compaction has left {@code records} used. */
+    public record Batch(long baseOffset, long nextOffset, int records) {}
+
     /**
      * The log start and end offsets of a mirror partition and its source.
      *
-     * @param used returns an offset without the offset gaps below it, which would outweigh all records
+     * @param used returns an offset without the unused offsets below it, which can outweigh all records
      */
     public record Logs(long copyStart, long copyEnd, long sourceStart, long sourceEnd, LongUnaryOperator used) {
         /** Creates logs without offset gaps. */
         public Logs(long copyStart, long copyEnd, long sourceStart, long sourceEnd) {
             this(copyStart, copyEnd, sourceStart, sourceEnd, LongUnaryOperator.identity());
+        }
+
+        /**
+         * Returns the same logs, measured by the records that the mirror partition has. Blocks if the reader does.
+         *
+         * @param reader returns the mirror partition's first batches from an offset on; none if they cannot be read
+         */
+        public Logs counted(LongFunction<List<Batch>> reader) {
+            return new Logs(copyStart, copyEnd, sourceStart, sourceEnd, new RecordCounts(this, reader)::below);
         }
 
         /** Returns whether the source retains less than half of the mirror partition's records. */

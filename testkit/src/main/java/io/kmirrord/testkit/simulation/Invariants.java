@@ -95,6 +95,18 @@ final class Invariants {
                 () -> "fetches above a difference: " + cluster + ", source " + source);
     }
 
+    /** A log follows a deletion without the delay, so the source must retain a fair part of its records. The count is an estimate. */
+    static void followsImmediately(SimCluster cluster, SimLog log, long start, long sourceStart, long sourceEnd) {
+        long held =
+                log.batches().stream().filter(batch -> batch.offset >= start).count();
+        long kept = log.batches().stream()
+                        .filter(batch -> batch.offset >= sourceStart)
+                        .count()
+                + Math.max(0, sourceEnd - log.end());
+        Violation.unless(
+                3 * kept >= held, "I15", () -> "follows a large deletion up to " + sourceStart + ": " + cluster);
+    }
+
     /** A batch was appended. */
     static void appended(SimCluster cluster) {
         Recorded winner = cluster.recorded().orElse(null);

@@ -78,20 +78,33 @@ final class SimFetch {
         FollowedStart followed = FollowedStart.recorded(memory.heldSinceMs(), memory.heldStart())
                 .next(
                         new FollowedStart.Logs(
-                                memory.copyStart(log.start()),
-                                log.end(),
-                                source.start(),
-                                from.highWatermark,
-                                memory.offsetGaps()::without),
+                                        memory.copyStart(log.start()),
+                                        log.end(),
+                                        source.start(),
+                                        from.highWatermark,
+                                        memory.offsetGaps()::without)
+                                .counted(offset -> read(log, offset)),
                         0,
                         core.settings().shrinkDelayMs(),
                         simulation.nowMs() + daemon.clockAheadMs);
+        if (followed.mayStartAt() >= 0 && followed.heldSinceMs() == 0) {
+            Invariants.followsImmediately(
+                    daemon.cluster, log, memory.copyStart(log.start()), source.start(), from.highWatermark);
+        }
         if (followed.mayStartAt() >= 0) {
             // If the high watermark has not reached that offset yet, the next call retries.
             bridge.setLogStart(log, Math.min(followed.mayStartAt(), log.end() - 1));
         } else if (followed.heldSinceMs() != memory.heldSinceMs()) {
             report(daemon, new Event.LogStartHeld(core.effectId(), followed.heldSinceMs(), followed.dueStart()));
         }
+    }
+
+    private static List<FollowedStart.Batch> read(SimLog log, long offset) {
+        return log.batches().stream()
+                .filter(batch -> batch.offset >= offset)
+                .limit(MAX_BATCHES)
+                .map(batch -> new FollowedStart.Batch(batch.offset, batch.offset + 1, 1))
+                .toList();
     }
 
     private void read(SimDaemon daemon, SimDaemon.Fetcher fetcher) {

@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.Event;
 import io.kmirrord.statemachine.Machine;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.Step;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -84,5 +85,50 @@ final class OffsetGapSimulationTest {
         Simulation simulation = new Simulation(new SimOptions(ignoring, false).withOffsetGap(GAP));
         assertThatThrownBy(() -> mirrorAndStop(simulation, simulation.clusters().get(1)))
                 .hasMessageContaining("without the offset gap");
+    }
+
+    /** The state topic of a source reports its gaps only to a reverse mirror, and not to the next mirror of a chain. */
+    private static SimOptions withUnreportedGaps() {
+        Stepper stepper = (state, event, now) -> Machine.step(
+                state,
+                event instanceof Event.PositionRead read && read.position() instanceof SourcePosition.Known known
+                        ? new Event.PositionRead(
+                                read.id(),
+                                new SourcePosition.Known(known.lme(), known.lmo(), known.contactMs()),
+                                read.sourceClusterId(),
+                                read.sourceLeaderEpoch(),
+                                read.sourceLogStart(),
+                                read.sourceLogEnd())
+                        : event,
+                now);
+        return new SimOptions(stepper, false).withOffsetGap(GAP);
+    }
+
+    @Test
+    void everyHistoryWithUnreportedGapsSatisfiesTheInvariants() {
+        for (int seed = 0; seed < HISTORIES / 2; seed++) {
+            assertThat(Shrinker.violation(SimEvent.history(seed, LENGTH), withUnreportedGaps()))
+                    .as("seed %d", seed)
+                    .isNull();
+        }
+    }
+
+    @Test
+    void aLargeDeletionBeforeAnUnreportedGapWaits() {
+        Simulation simulation = new Simulation(withUnreportedGaps());
+        SimCluster west = simulation.clusters().get(0);
+        SimCluster east = simulation.clusters().get(1);
+        for (int i = 0; i < 10; i++) {
+            west.produce(Batch.Kind.DATA, -1);
+        }
+        mirrorAndStop(simulation, east);
+        east.produce(Batch.Kind.DATA, -1);
+        simulation.operator().start(west, false, false);
+        new Calm(simulation, false).reach();
+
+        east.logs[east.leader].deleteBefore(10);
+        new Calm(simulation, false).goOn(20);
+        assertThat(west.logs[west.leader].start()).isZero();
+        assertThat(west.recorded().orElseThrow().memory().heldSinceMs()).isPositive();
     }
 }

@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +48,9 @@ final class LocalSurvey {
     private final MirrorCalls calls;
     /** When both clusters last had the same records. */
     private final Map<TopicPartition, Long> contactsMs = new HashMap<>();
+
+    /** The partitions that were empty at the later stop of both clusters. */
+    private final Set<TopicPartition> emptyAtStop = new HashSet<>();
 
     private final Map<TopicPartition, PartitionId> ids = new HashMap<>();
     private final Map<TopicPartition, Integer> leaders = new HashMap<>();
@@ -163,7 +167,11 @@ final class LocalSurvey {
         local.tails().stream()
                 .filter(tail -> local.cuts().getOrDefault(tail.partition(), tail.from())
                         <= tail.log().start())
-                .forEach(tail -> found.put(tail.partition().toString(), TruncationForecast.WHOLE_LOG));
+                .forEach(tail -> found.compute(
+                        tail.partition().toString(),
+                        (name, checked) -> checked != null && emptyAtStop.contains(tail.partition())
+                                ? TruncationForecast.emptyAtStop(checked)
+                                : TruncationForecast.WHOLE_LOG));
         return new TruncationForecast(found);
     }
 
@@ -221,8 +229,18 @@ final class LocalSurvey {
             if (position instanceof SourcePosition.Known stop) {
                 contactsMs.merge(partition, stop.contactMs(), Math::max);
             }
+            if (wasEmpty(known.stops().get(partition), position)) {
+                emptyAtStop.add(partition);
+            }
         });
         return records(known, positions, logs);
+    }
+
+    private static boolean wasEmpty(@Nullable Recorded stop, SourcePosition source) {
+        if (stop != null && LocalRecords.isTakenOver(stop, source)) {
+            return Objects.requireNonNullElse(stop.position(), Position.NOTHING).wasEmpty();
+        }
+        return source instanceof SourcePosition.Known known && known.wasEmpty();
     }
 
     private static boolean showsTakeover(Known known, TopicPartition partition) {

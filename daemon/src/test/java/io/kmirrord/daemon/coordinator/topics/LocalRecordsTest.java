@@ -189,6 +189,16 @@ final class LocalRecordsTest {
                 .containsExactly(new Truncation(A, 0, 1_000));
     }
 
+    @Test
+    void aPartitionThatWasEmptyAtTheStopIsNotReplicatedFromScratch() {
+        truncationMeets(new Obstacle(Obstacle.Kind.FROM_SCRATCH, "broker 2 has compacted it"));
+        site.source.position(new SourcePosition.Known(-1, 0, 0));
+        assertThat(preview("s1", 1_200).details()).doesNotContainKey("replicate from scratch");
+        assertThat(preview("s2", 0).message()).contains("--confirm-loss 1200");
+        site.source.position(new SourcePosition.Absent());
+        assertThat(preview("s3", 1_200).details()).containsKey("replicate from scratch");
+    }
+
     private void truncationMeets(Obstacle obstacle) {
         site.source.position(new SourcePosition.Known(5, 1_000, 0));
         site.destination.write("a", 0, 1_200);

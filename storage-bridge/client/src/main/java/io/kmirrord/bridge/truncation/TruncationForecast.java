@@ -22,6 +22,11 @@ public record TruncationForecast(Map<String, Obstacle> obstacles) {
         obstacles = Map.copyOf(obstacles);
     }
 
+    /** Returns what remains of an obstacle for a log that was empty at the stop: it has no older key that compaction could have removed. */
+    public static Obstacle emptyAtStop(Obstacle checked) {
+        return checked.kind() == Obstacle.Kind.WAITS ? checked : Obstacle.NONE;
+    }
+
     /** Returns why a truncation would have to wait, if one would. */
     public Optional<String> waiting() {
         return describe(Obstacle.Kind.WAITS);
