@@ -180,6 +180,20 @@
             </configuration>
           </execution>
           <execution>
+            <id>archive-files</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>${project.basedir}/write-archive-files</argument>
+                <argument>${project.build.directory}/archive-files</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
             <!-- Debian Policy 12.1 asks for gzip -9. -n leaves out the time, so the same sources give the same bytes. -->
             <id>compress-man-pages</id>
             <phase>prepare-package</phase>

@@ -59,8 +59,6 @@
       <directory>systemd</directory>
       <outputDirectory>systemd</outputDirectory>
       <includes>
-        <include>kmirrord@.service</include>
-        <include>kmirrord-api@.service</include>
         <include>kmirrord.*.conf</include>
       </includes>
       <fileMode>0644</fileMode>
@@ -71,8 +69,8 @@
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
-      <directory>prometheus</directory>
-      <outputDirectory>prometheus</outputDirectory>
+      <directory>target/archive-files</directory>
+      <outputDirectory/>
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>

@@ -80,7 +80,8 @@ public final class Manual {
         }
         addExamples(lines, List.of(usage.footer()));
         lines.add(".SH SEE ALSO");
-        lines.add("/usr/share/doc/kmirrord/operate/mirrorctl.md, /usr/share/doc/kmirrord/runbooks");
+        lines.add(
+                "operate/mirrorctl.md and runbooks/ in the manual, which is /usr/share/doc/kmirrord, or docs/ in the archive");
         return String.join("\n", lines) + "\n";
     }
 

@@ -50,6 +50,13 @@ final class PackagesIT {
         }
         assertThat(root.resolve("etc/sources/example.properties.sample")).isRegularFile();
         formerPathsLeadToPages(root.resolve("docs"));
+        for (String file : List.of(
+                "prometheus/kmirrord.rules.yml", "systemd/kmirrord@.service", "systemd/kmirrord-api@.service")) {
+            assertThat(root.resolve(file))
+                    .content()
+                    .contains("/opt/kmirrord/docs/")
+                    .doesNotContain("/usr/share/doc");
+        }
     }
 
     private static void formerPathsLeadToPages(Path manual) throws IOException {

@@ -22,6 +22,7 @@ final class ScriptsTest {
             Path.of("..", "docker"),
             Path.of("package"),
             Path.of("write-redirects"),
+            Path.of("write-archive-files"),
             Path.of("build-info", "write-commit"),
             Path.of("..", "cli", "mirrorctl"),
             Path.of("..", "bench", "run"));

@@ -11,7 +11,9 @@ import java.util.Map;
 
 /** The advice about a failover without {@code --consistent}, for its plan, its prompt and its result. Pure. */
 public final class PlainFailover {
-    private static final String RECOVERY = "/usr/share/doc/kmirrord/runbooks/failover.md";
+    /** The launcher of an archive or a clone passes the directory of its manual. */
+    private static final String RECOVERY =
+            System.getProperty("kmirrord.manual", "/usr/share/doc/kmirrord") + "/runbooks/failover.md";
 
     /** The warning of a plan for a mirror that cannot fail over consistently. */
     public static final String EXACTLY_ONCE =

@@ -9,6 +9,7 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.plan.Goal;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.settings.Plural;
 import java.time.Clock;
 import java.time.Duration;
@@ -71,16 +72,18 @@ public final class Waiter {
                             .filter(result -> result.arrived() == GoalStatus.YES)
                             .count();
                     if (!GoalCheck.ended(results)) {
-                        int running = outwaitsTruncations
+                        List<Recorded> running = outwaitsTruncations
                                         && goals.stream().anyMatch(goal -> goal.desired() == Desired.MIRRORING)
                                 ? destination.read(
-                                        view -> truncations.count(results, MirrorSnapshot.of(view, mirror), described))
-                                : 0;
-                        if (running > 0) {
+                                        view -> truncations.find(results, MirrorSnapshot.of(view, mirror), described))
+                                : List.of();
+                        if (!running.isEmpty()) {
                             deadlineNanos = System.nanoTime() + timeout.toNanos();
                         }
+                        long truncating =
+                                running.stream().filter(Recorded::isTruncating).count();
                         progress.update(done + " of " + Plural.of(results.size(), "partition") + " done"
-                                + (running == 0 ? "" : "; Kafka is truncating " + running));
+                                + (truncating == 0 ? "" : "; Kafka is truncating " + truncating));
                     }
                     return results;
                 },

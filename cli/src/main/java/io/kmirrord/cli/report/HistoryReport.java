@@ -117,7 +117,9 @@ public record HistoryReport(List<Row> operations) {
             lines.add("  " + (local ? addressed.apply(row.resultLine()) : row.resultLine()));
             row.details.forEach((name, value) -> {
                 // The keys of positions and truncations have their topic after a dot.
-                if (!RejectedOperation.owns(name) && (details || (!name.contains(".") && !value.equals("0")))) {
+                if (!RejectedOperation.owns(name)
+                        && !value.isEmpty()
+                        && (details || (!name.contains(".") && !value.equals("0")))) {
                     lines.add("  " + name + ": " + value);
                 }
             });

@@ -244,14 +244,16 @@ final class StartCommandTest {
     @Test
     void aRejectionByTheDaemonIsShownWithItsDetails() {
         cluster.state.react(record -> record.key() instanceof RecordKey.Request request && record.value() != null
-                ? List.of(outcome(request, false, "node 3 has no bridge", Map.of("missing", "3")))
+                ? List.of(outcome(
+                        request, false, "node 3 has no bridge", Map.of("missing", "3", "created", "", "skipped", "")))
                 : List.of());
         var run = cluster.run("start", "west", "--topics", "invoices", "-o", "json");
         assertThat(run.exitCode()).isEqualTo(ExitCode.REFUSED);
         assertThat(run.err())
                 .contains("KM2015")
                 .contains("node 3 has no bridge")
-                .contains("missing: 3");
+                .contains("missing: 3")
+                .doesNotContain("created:", "skipped:");
         assertThat(run.out()).contains("\"number\" : \"KM2015\"");
         assertThat(values(cluster, RecordValue.Outcome.class)).singleElement().matches(outcome -> !outcome.done());
     }

@@ -23,6 +23,7 @@ public record DestinationConfig(
 
     static DestinationConfig from(SettingsReader settings) {
         Map<String, Object> client = new HashMap<>(settings.get(DaemonSetting.KAFKA));
+        settings.suggestPrefix("kafka.", "a property of Kafka's clients");
         client.put("bootstrap.servers", String.join(",", settings.get(DaemonSetting.BOOTSTRAP_SERVERS)));
         // A switchover recognizes it by this, and does not move it with the applications.
         client.putIfAbsent("client.id", "kmirrord");

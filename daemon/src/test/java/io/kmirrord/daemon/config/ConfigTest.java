@@ -194,6 +194,17 @@ final class ConfigTest {
     }
 
     @Test
+    void aClientPropertyWithoutItsPrefixIsNotMistakenForAnotherSetting() {
+        for (String key : List.of("sasl.mechanism", "security.protocol", "ssl.truststore.location", "client.id")) {
+            assertThat(problems(Map.of(key, "x")))
+                    .contains(key + " is not a setting; if it is a property of Kafka's clients, write kafka." + key);
+        }
+        assertThat(problems(Map.of("kafak.sasl.mechanism", "x", "sources.directory", "/x")))
+                .contains("sources.directory is not a setting; nearest: sources.dir")
+                .noneMatch(problem -> problem.contains("salvage"));
+    }
+
+    @Test
     void aFileThatCannotBeReadIsAProblem(@TempDir Path folder) throws IOException, SettingsException {
         Path missing = folder.resolve("none.properties");
         assertThatExceptionOfType(SettingsException.class)

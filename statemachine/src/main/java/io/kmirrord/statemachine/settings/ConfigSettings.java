@@ -52,6 +52,7 @@ public record ConfigSettings(
 
     static ConfigSettings from(SettingsReader reader) {
         Map<String, String> overrides = reader.get(MirrorSetting.TOPIC_CONFIG);
+        reader.suggestPrefix(MirrorSetting.TOPIC_CONFIG.key().replace("KEY", ""), "a topic config");
         String remote = overrides.get(REMOTE_STORAGE);
         if (remote != null && !remote.equals("false") && !remote.equals("true")) {
             reader.problem(

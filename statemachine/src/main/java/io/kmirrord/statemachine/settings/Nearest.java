@@ -3,6 +3,8 @@ package io.kmirrord.statemachine.settings;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 
 /** Suggests the closest valid word for a misspelled one. Pure. */
 public final class Nearest {
@@ -18,6 +20,22 @@ public final class Nearest {
                 .min(Comparator.<String>comparingInt(candidate -> distance(start, candidate))
                         .thenComparing(Comparator.naturalOrder()))
                 .orElseThrow();
+    }
+
+    /** Returns the key that a misspelled one probably stands for; empty if none is similar. */
+    static Optional<String> key(String key, Collection<String> keys) {
+        String start = key.length() > MOST ? key.substring(0, MOST) : key;
+        List<String> similar = keys.stream()
+                .filter(other -> hasSegments(other, start)
+                        || hasSegments(start, other)
+                        || distance(start, other) <= Math.max(2, Math.max(start.length(), other.length()) * 2 / 5))
+                .toList();
+        return similar.isEmpty() ? Optional.empty() : Optional.of(to(start, similar));
+    }
+
+    /** Returns whether a key contains another of several segments, such as {@code offset.gap}. */
+    private static boolean hasSegments(String key, String part) {
+        return part.contains(".") && ("." + key + ".").contains("." + part + ".");
     }
 
     /** Levenshtein distance: single characters inserted, removed or replaced. */

@@ -23,6 +23,7 @@ public final class SettingsReader {
     private final Set<String> known = new LinkedHashSet<>();
     private final List<String> prefixes = new ArrayList<>();
     private final List<SettingProblem> problems = new ArrayList<>();
+    private Function<String, String> forwarding = key -> "";
 
     public SettingsReader(Map<String, String> values) {
         this.values = new TreeMap<>(values);
@@ -108,6 +109,15 @@ public final class SettingsReader {
         return found;
     }
 
+    /**
+     * Suggests a prefix for an unknown key that resembles no setting.
+     *
+     * @param kind of the keys behind the prefix, such as {@code a topic config}
+     */
+    public void suggestPrefix(String prefix, String kind) {
+        forwarding = key -> "; if it is " + kind + ", write " + prefix + key;
+    }
+
     /** Records a problem that a change of this key would resolve. The text is the whole message. */
     public void problem(String key, String text) {
         problems.add(new SettingProblem(key, text));
@@ -120,14 +130,18 @@ public final class SettingsReader {
         for (String key : values.keySet()) {
             if (!known.contains(key) && problems.size() < MOST_PROBLEMS) {
                 problems.add(new SettingProblem(
-                        SettingProblem.Kind.UNKNOWN_KEY,
-                        key,
-                        key + " is not a setting; nearest: " + Nearest.to(key, candidates)));
+                        SettingProblem.Kind.UNKNOWN_KEY, key, key + " is not a setting" + advice(key, candidates)));
             }
         }
         if (!problems.isEmpty()) {
             throw SettingsException.of(problems);
         }
+    }
+
+    private String advice(String key, List<String> candidates) {
+        String nearest =
+                Nearest.key(key, candidates).map(other -> "; nearest: " + other).orElse("");
+        return nearest.isEmpty() && key.contains(".") ? forwarding.apply(key) : nearest;
     }
 
     private static String unit(String key) {

@@ -126,7 +126,7 @@ final class MirrorSettingsTest {
                         "on.source.delete: 'delete'; accepted: keep, stop",
                         "replication.factor = '0'; accepted: -1 (default of the destination), or 1 to 32767",
                         "retry.max.backoff.ms = '5'; accepted: at least retry.initial.backoff.ms, 10",
-                        "sasl.jaas.config is not a setting; nearest: salvage.scope");
+                        "sasl.jaas.config is not a setting; if it is a topic config, write topic.config.sasl.jaas.config");
     }
 
     @Test
@@ -264,7 +264,7 @@ final class MirrorSettingsTest {
                 .asString()
                 .startsWith("xxx")
                 .contains("characters) ...")
-                .contains("is not a setting; nearest: ");
+                .endsWith("is not a setting");
     }
 
     @Test

@@ -164,6 +164,7 @@ public record StartRun(Change carried, Destination destination) {
 
     private static String lines(Rejection rejection) {
         return rejection.details().entrySet().stream()
+                .filter(entry -> !entry.getValue().isEmpty())
                 .map(entry -> System.lineSeparator() + "  " + entry.getKey() + ": " + entry.getValue())
                 .collect(Collectors.joining());
     }

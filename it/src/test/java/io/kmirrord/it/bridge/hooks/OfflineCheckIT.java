@@ -48,13 +48,35 @@ final class OfflineCheckIT {
         assertThat(run.exitCode()).as(run.toString()).isZero();
         assertThat(run.out())
                 .contains("broker:  " + version)
-                .contains("linked:  yes")
-                .contains("APPEND: UnifiedLog.appendAsLeader", "ProducerStateManager.producers", "kmirrord/disk/*")
+                .startsWith("linked:  yes")
                 .doesNotContain("untested", "optional hook");
+        assertThat(run.out().lines()).hasSizeLessThan(7);
         assertThat(run.out().contains("warning: KAFKA-20979"))
                 .as("releases that lose records")
                 .isEqualTo(!version.equals("4.4.0"));
         assertThat(run.err()).isEmpty();
+    }
+
+    @Test
+    void hooksAndSettingsAreCheckedOnRequest(@TempDir Path folder) throws Exception {
+        copyJars("4.4.0");
+        Path file = Files.writeString(
+                folder.resolve("bridge.properties"),
+                "\uFEFFtopics.allowed=orders,billing-*\r\nmoves.allowed=EXTERNAL\r\nallowed.users=root,kmirorrd\r\n");
+        ToolRun valid = check("check", "--hooks", libs.toString(), file.toString());
+        assertThat(valid.exitCode()).as(valid.toString()).isZero();
+        assertThat(valid.out())
+                .containsSubsequence("linked:  yes", "settings: valid", "allowed.users names 'kmirorrd'", "APPEND: ")
+                .contains("APPEND: UnifiedLog.appendAsLeader", "ProducerStateManager.producers", "kmirrord/disk/*");
+
+        Files.writeString(file, "topic.allowed=orders\ndisk.floor.bytes=10G\nfences.required=yes\n");
+        ToolRun invalid = check("check", libs.toString(), file.toString());
+        assertThat(invalid.exitCode()).as(invalid.toString()).isEqualTo(1);
+        assertThat(invalid.out())
+                .contains("settings: invalid", "did you mean 'topics.allowed'", "=10G", "fences.required 'yes'");
+
+        ToolRun missing = check("check", libs.toString(), folder.resolve("none").toString());
+        assertThat(missing.exitCode()).as(missing.toString()).isEqualTo(1);
     }
 
     @Test

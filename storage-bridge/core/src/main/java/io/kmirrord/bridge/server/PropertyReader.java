@@ -38,7 +38,11 @@ public final class PropertyReader {
         known.addAll(otherKeys);
         for (String key : new TreeSet<>(properties.keySet())) {
             if (!known.contains(key)) {
-                problem("unknown key '" + key + "'; did you mean '" + nearest(key, known) + "'?");
+                String nearest = nearest(key, known);
+                problem("unknown key '" + key + "'"
+                        + (distance(key, nearest) <= nearest.length() / 2
+                                ? "; did you mean '" + nearest + "'?"
+                                : "; accepted: " + String.join(", ", new TreeSet<>(known))));
             }
         }
     }
