@@ -6,7 +6,6 @@ import io.kmirrord.cli.cluster.TopicLookup;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,22 +37,12 @@ public final class Peers {
             String clusterId,
             Duration patience,
             Function<Destination, T> work) {
-        ExecutorService threads = Executors.newCachedThreadPool(task -> Threads.daemon("mirrorctl-peer", task));
         try {
-            List<Callable<Endpoint>> searches = new ArrayList<>();
-            name.map(List::of)
-                    .orElseGet(call.cluster()::peers)
-                    .forEach(one -> searches.add(() -> identified(call, one, clusterId)));
-            if (searches.isEmpty()) {
-                return Optional.empty();
-            }
-            Endpoint found = threads.invokeAny(searches, patience.toMillis(), TimeUnit.MILLISECONDS);
-            return Optional.of(threads.submit(() -> {
-                        try (Destination state = call.destinations().open(found.config(), false, call.clock())) {
-                            return work.apply(state);
-                        }
-                    })
-                    .get(WORK.toMillis(), TimeUnit.MILLISECONDS));
+            return search(call, name.map(List::of).orElseGet(call.cluster()::peers), clusterId, patience, found -> {
+                try (Destination state = call.destinations().open(found.config(), false, call.clock())) {
+                    return work.apply(state);
+                }
+            });
         } catch (ExecutionException | TimeoutException | CliException e) {
             call.notingOn(name.orElse("PEER"))
                     .note("continuing without cluster " + clusterId + ": "
@@ -62,6 +51,56 @@ public final class Peers {
                                     : Objects.requireNonNullElse(e.getCause(), e)
                                             .getMessage()));
             return Optional.empty();
+        }
+    }
+
+    /** As {@link #ifReachable}, for a caller whose result says that the cluster was not read. The work opens what it needs. */
+    public static <T> Optional<T> quietly(
+            Invocation call, List<String> names, String clusterId, Duration patience, Function<Endpoint, T> work) {
+        try {
+            return search(call, names, clusterId, patience, work);
+        } catch (ExecutionException | TimeoutException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the other named clusters; none, with a warning, if their file cannot be read. */
+    public static List<String> names(Invocation call) {
+        try {
+            return call.cluster().peers();
+        } catch (CliException e) {
+            call.note("warning: continuing without the other named clusters: " + e.detail());
+            return List.of();
+        }
+    }
+
+    /** Returns the first result of work that runs for each named cluster concurrently; empty if none succeeds in time. */
+    public static <T> Optional<T> first(List<String> names, Duration patience, Function<String, T> work) {
+        try {
+            return any(names, patience, work);
+        } catch (ExecutionException | TimeoutException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static <T> Optional<T> search(
+            Invocation call, List<String> names, String clusterId, Duration patience, Function<Endpoint, T> work)
+            throws ExecutionException, TimeoutException {
+        Optional<Endpoint> found = any(names, patience, name -> identified(call, name, clusterId));
+        return any(found.stream().toList(), WORK, work);
+    }
+
+    private static <I, T> Optional<T> any(List<I> inputs, Duration patience, Function<I, T> work)
+            throws ExecutionException, TimeoutException {
+        if (inputs.isEmpty()) {
+            return Optional.empty();
+        }
+        ExecutorService threads = Executors.newCachedThreadPool(task -> Threads.daemon("mirrorctl-peer", task));
+        try {
+            List<Callable<T>> tasks = inputs.stream()
+                    .<Callable<T>>map(input -> () -> work.apply(input))
+                    .toList();
+            return Optional.of(threads.invokeAny(tasks, patience.toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.empty();

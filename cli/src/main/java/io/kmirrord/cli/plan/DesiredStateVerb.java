@@ -28,7 +28,8 @@ public enum DesiredStateVerb {
             case PROMOTE -> StoredVerb.PROMOTE.text();
             case SWITCHOVER -> StoredVerb.SWITCHOVER.text();
             case DRILL -> "failover --drill";
-            case STOP, PAUSE, RESUME, RECOVER -> name().toLowerCase(Locale.ROOT);
+            case STOP -> StoredVerb.STOP.text();
+            case PAUSE, RESUME, RECOVER -> name().toLowerCase(Locale.ROOT);
         };
     }
 }

@@ -4,6 +4,7 @@ package io.kmirrord.cli.plan;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StoredVerb;
 import java.util.List;
 import java.util.Map;
 
@@ -25,7 +26,14 @@ public record Stamp(String operationId, long nowMs, Operator operator) {
         return new StateRecord(
                 new RecordKey.Operation(mirror, operationId),
                 new RecordValue.Operation(
-                        verb, topics, operator.user(), operator.host(), operator.clientVersion(), nowMs));
+                        verb,
+                        topics,
+                        operator.user(),
+                        operator.host(),
+                        operator.clientVersion(),
+                        nowMs,
+                        0,
+                        StoredVerb.of(verb).filter(StoredVerb::isFailover).isPresent()));
     }
 
     /**

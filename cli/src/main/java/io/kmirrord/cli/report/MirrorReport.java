@@ -4,6 +4,7 @@ package io.kmirrord.cli.report;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.kmirrord.cli.facts.Directions;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.statemachine.assessment.Assessment;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param sourceAwaySince in UTC, when the source last responded; null while it responds
  * @param notSynced groups, configs and the like that are not synced, and why; a sample for each reason if there are many
  * @param notSyncedCounts the total counts by reason
+ * @param stages the one with the most urgent step first; empty unless {@link #withStages} has added them
  * @param assessment of {@code evidence}
  * @param partial whether the mirror has other topics than those of {@code evidence}
  */
@@ -58,7 +60,8 @@ import org.jspecify.annotations.Nullable;
     "problems",
     "health",
     "findings",
-    "recoveryPointAgeMs"
+    "recoveryPointAgeMs",
+    "stages"
 })
 public record MirrorReport(
         String mirror,
@@ -72,6 +75,7 @@ public record MirrorReport(
         List<TopicReport> topics,
         List<Skipped> notSynced,
         Map<String, Integer> notSyncedCounts,
+        List<StageReport> stages,
         @JsonIgnore Evidence evidence,
         @JsonIgnore Assessment assessment,
         @JsonIgnore boolean partial) {
@@ -109,9 +113,30 @@ public record MirrorReport(
                 reports,
                 syncs.stream().flatMap(report -> report.skipped().stream()).toList(),
                 StateView.counts(syncs),
+                List.of(),
                 evidence,
                 Assessment.of(evidence, seen.heartbeats().nowMs()),
                 reports.size() < facts.topics().size());
+    }
+
+    /** Returns a copy with the stages of its topics. */
+    public MirrorReport withStages(Directions directions) {
+        return new MirrorReport(
+                mirror,
+                revision,
+                config,
+                includes,
+                excludes,
+                sourceClusterId,
+                lagMs,
+                sourceAwaySince,
+                topics,
+                notSynced,
+                notSyncedCounts,
+                new StageText(this, directions).stages(),
+                evidence,
+                assessment,
+                partial);
     }
 
     FindingReport.About about() {
@@ -191,6 +216,7 @@ public record MirrorReport(
                 some,
                 skipped,
                 Map.of(),
+                stages,
                 about,
                 about.equals(evidence) ? assessment : Assessment.of(about, 0),
                 partial || about.partitions().size() < evidence.partitions().size());

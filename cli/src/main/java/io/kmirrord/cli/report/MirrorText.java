@@ -14,10 +14,12 @@ import io.kmirrord.statemachine.assessment.MoveTable;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.statemachine.stage.TopicStage;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -73,20 +75,39 @@ final class MirrorText {
         screen.paragraph(screen.some(held()));
         screen.paragraph(notSynced(detailed));
         screen.paragraph(ReadinessReport.reminder(mirror).stream().toList());
+        mirror.stages()
+                .forEach(stage -> screen.closing("Stage" + StageText.topics(stage, mirror.stages()), stage.text()));
         if (!causes.isEmpty() && mirror.evidence().partitions().stream().anyMatch(PartitionEvidence::isActive)) {
             screen.closing(
                     PlanReport.LOST, Figure.of(mirror.assessment().loss()).text() + MoveFinding.uncounted(rows));
         }
-        if (Verdict.isSourceDown(mirror)) {
-            screen.closing(
-                    "Next", FindingCode.SOURCE_UNREACHABLE.remedy(mirror.about().target(List.of())));
-        } else if (!rows.isEmpty() && !all) {
-            screen.closing(
-                    "Next",
-                    "start with the first cause; `mirrorctl describe " + mirror.mirror()
-                            + " --all` shows all details and remedies");
-        }
+        next(causes).forEach(step -> screen.closing("Next", step));
         return screen.print();
+    }
+
+    /** Returns the next steps, the most urgent first. An optional one is only printed if nothing else is to be done. */
+    private Set<String> next(List<Cause> causes) {
+        Set<String> steps = new LinkedHashSet<>(steps(step -> step == TopicStage.Step.END_DRILL));
+        if (Verdict.isSourceDown(mirror)) {
+            steps.add(FindingCode.SOURCE_UNREACHABLE.remedy(mirror.about().target(List.of())));
+        } else if (!all
+                && causes.stream()
+                        .anyMatch(cause -> steps.isEmpty() || cause.main().rule() != MoveRule.DRILL)) {
+            steps.add("start with the first cause; `mirrorctl describe " + mirror.mirror()
+                    + " --all` shows all details and remedies");
+        }
+        steps.addAll(steps(step -> !step.isOptional()));
+        if (steps.isEmpty() && mirror.health() == Health.HEALTHY) {
+            steps.addAll(steps(TopicStage.Step::isOptional));
+        }
+        return steps;
+    }
+
+    private List<String> steps(Predicate<TopicStage.Step> wanted) {
+        return mirror.stages().stream()
+                .filter(stage -> wanted.test(stage.step()))
+                .map(StageReport::next)
+                .toList();
     }
 
     /** Leaves out missing evidence next to known problems, which usually cause it, and failures that repeat the source's outage. */

@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.assessment.Health;
 import io.kmirrord.statemachine.assessment.MoveRule;
 import io.kmirrord.statemachine.assessment.MoveTable;
 import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.statemachine.stage.Stage;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,10 +31,19 @@ final class Verdict {
             return name + " has no topics to show";
         }
         return switch (mirror.health()) {
-            case HEALTHY -> name + " is healthy: " + counts(mirror) + behind(mirror);
+            case HEALTHY ->
+                name
+                        + (isFailedOver(mirror) ? " is failed over, without a standby: " : " is healthy: ")
+                        + counts(mirror)
+                        + behind(mirror);
             case UNKNOWN -> "the health of " + name + " is unknown: " + worst(causes, rows);
             case WARNING, CRITICAL -> name + " needs attention: " + worst(causes, rows);
         };
+    }
+
+    /** This is not a finding, because scripts expect a mirror to be HEALTHY once its failover has succeeded. */
+    private static boolean isFailedOver(MirrorReport mirror) {
+        return mirror.stages().stream().anyMatch(stage -> stage.stage() == Stage.FAILED_OVER);
     }
 
     /** Returns a clause for each of the worst consequences. A lost source comes first. */

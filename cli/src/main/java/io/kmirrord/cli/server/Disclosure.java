@@ -42,14 +42,14 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
 
     /** Codes, times, ids, fixed sentences, and counts by code. */
     private static final Set<String> NAMELESS = words(
-            "arrived asOf at by cause certainty cluster code commit consequence desired destination destinationClusterId effect health heldSince"
+            "active arrived asOf at by cause certainty cluster code commit consequence desired destination destinationClusterId effect health heldSince"
                     + " host id item job kind lastSign nextRetry notSyncedCounts number phase previousState risk severity since source sourceAwaySince"
-                    + " sourceClusterId state states status topicId trend url verb verdict version wished");
+                    + " sourceClusterId stage standby state states status topicId trend url verb verdict version wished");
 
     /** Objects, topic or partition names, and arrays of them. */
     private static final Set<String> NESTED = words(
             "blockedBy daemons differences enforced excludes failure finding findings gaps items left limits loss mirrors missingTopics notCompared offsetGaps"
-                    + " operations partitions problems readiness recoveryPoint recoverySets results rpo rpoBounds scope sets topics total");
+                    + " operations partitions problems readiness recoveryPoint recoverySets results rpo rpoBounds scope sets stages topics total");
 
     private static final Set<String> SENTENCES = words("detail difference includes message note problem uncounted");
 
@@ -113,6 +113,8 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
             case "notSynced" -> quoting().nested(value);
             // These are about another cluster's mirror, whose topics are not known on this cluster.
             case "onSource", "unfinishedSwitchovers" -> quoting().nested(value);
+            // It can name the source's mirror and topics.
+            case "next" -> quoting().sentences(value);
             case "error" -> error(value);
             case "config", "settings" -> entries(value, key -> key, Disclosure::setting);
             case "details" -> entries(value, this::detailKey, this::detail);

@@ -50,6 +50,7 @@ final class AddedComponents {
             new Added(RecordValue.MirrorTopic.class, "rewind", null),
             new Added(RecordValue.MirrorTopic.class, "offsetGap", 0),
             new Added(RecordValue.Operation.class, "omittedTopics", 0),
+            new Added(RecordValue.Operation.class, "tracksStandby", false),
             new Added(RecordValue.Heartbeat.class, "problem", ""),
             new Added(RecordValue.Heartbeat.class, "allowedAddresses", null),
             new Added(RecordValue.Heartbeat.class, "requests", List.of()),

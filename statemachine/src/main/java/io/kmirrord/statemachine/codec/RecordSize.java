@@ -101,7 +101,8 @@ public final class RecordSize {
                 operation.host(),
                 operation.clientVersion(),
                 operation.atMs(),
-                operation.omittedTopics() + topics.size() - kept);
+                operation.omittedTopics() + topics.size() - kept,
+                operation.tracksStandby());
     }
 
     /** Codes and totals are kept first. The details of single topics have a dot in their key. */

@@ -215,6 +215,7 @@ public sealed interface RecordValue
      *
      * @param verb of mirrorctl
      * @param omittedTopics how many more topics it had than fit into the record
+     * @param tracksStandby whether it raises an alert until its topics have a standby: true for a failover, except before 0.7.0
      */
     record Operation(
             String verb,
@@ -223,13 +224,26 @@ public sealed interface RecordValue
             String host,
             String clientVersion,
             long atMs,
-            int omittedTopics)
+            int omittedTopics,
+            boolean tracksStandby)
             implements RecordValue {
         public Operation {
             topics = List.copyOf(topics);
         }
 
-        /** Creates an operation with no omitted topics. */
+        /** Creates an operation that raises no alert. */
+        public Operation(
+                String verb,
+                List<String> topics,
+                String claimedBy,
+                String host,
+                String clientVersion,
+                long atMs,
+                int omittedTopics) {
+            this(verb, topics, claimedBy, host, clientVersion, atMs, omittedTopics, false);
+        }
+
+        /** Creates such an operation with no omitted topics. */
         public Operation(
                 String verb, List<String> topics, String claimedBy, String host, String clientVersion, long atMs) {
             this(verb, topics, claimedBy, host, clientVersion, atMs, 0);

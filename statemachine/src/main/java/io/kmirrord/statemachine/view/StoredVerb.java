@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 public enum StoredVerb {
     START("start"),
     SYNC("sync"),
+    STOP("stop"),
     DELETE("delete"),
     END_DRILL("end-drill"),
     PROMOTE("promote"),
@@ -25,6 +26,11 @@ public enum StoredVerb {
     /** Reads the verb of a history entry; empty for any other command. */
     public static Optional<StoredVerb> of(String stored) {
         return Stream.of(values()).filter(verb -> verb.text.equals(stored)).findFirst();
+    }
+
+    /** Returns whether the command is a real failover, and not a drill. */
+    public boolean isFailover() {
+        return this == FAILOVER || this == CONSISTENT_FAILOVER;
     }
 
     /** Returns the stored form. */

@@ -22,7 +22,7 @@ public record MirrorQueries(Invocation call) {
     public ListReport list(Destination destination) {
         Heartbeats heartbeats = call.heartbeats(destination);
         return ListReport.of(
-                Snapshot.withoutRates(destination, heartbeats),
+                withStages(destination, Snapshot.withoutRates(destination, heartbeats)),
                 destination.read(SwitchoverReport::of),
                 heartbeats.moved(),
                 destination.read(RpoLimitsReport::of));
@@ -32,10 +32,18 @@ public record MirrorQueries(Invocation call) {
     public DescribeReport describe(
             Destination destination, Optional<String> mirror, TopicPatterns patterns, boolean onlyFailed) {
         Heartbeats heartbeats = call.heartbeats(destination);
-        List<MirrorReport> mirrors = Snapshot.of(destination, mirror, patterns, heartbeats).stream()
-                .map(one -> onlyFailed ? one.onlyFailed() : one)
-                .toList();
+        List<MirrorReport> mirrors =
+                withStages(destination, Snapshot.of(destination, mirror, patterns, heartbeats)).stream()
+                        .map(one -> onlyFailed ? one.onlyFailed() : one)
+                        .toList();
         return DescribeReport.of(mirrors, heartbeats, destination.warnings(), destination.read(SwitchoverReport::of));
+    }
+
+    private List<MirrorReport> withStages(Destination destination, List<MirrorReport> mirrors) {
+        DirectionReader directions = new DirectionReader(call, destination);
+        return mirrors.stream()
+                .map(mirror -> mirror.withStages(directions.of(mirror)))
+                .toList();
     }
 
     public LagReport lag(Destination destination, TopicPatterns patterns) {

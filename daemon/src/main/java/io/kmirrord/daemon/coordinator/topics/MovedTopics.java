@@ -125,7 +125,7 @@ public final class MovedTopics {
                     case PROMOTE -> done;
                     case SWITCHOVER -> true;
                     case FAILOVER, CONSISTENT_FAILOVER -> failovers;
-                    case START, SYNC, DELETE, END_DRILL, CONSISTENT_DRILL -> false;
+                    case START, SYNC, STOP, DELETE, END_DRILL, CONSISTENT_DRILL -> false;
                 })
                 .isPresent();
     }
