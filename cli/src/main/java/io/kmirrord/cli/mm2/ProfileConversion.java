@@ -21,11 +21,12 @@ import java.util.stream.Stream;
 final class ProfileConversion {
     static final String TOKEN_URL = "sasl.oauthbearer.token.endpoint.url";
     static final String CLIENT_ID = "sasl.oauthbearer.client.credentials.client.id";
+    static final String AUDIENCE = "sasl.oauthbearer.audience";
     static final String CLIENT_SECRET = "sasl.oauthbearer.client.credentials.client.secret";
 
     private static final String JAAS = "sasl.jaas.config";
     private static final String PROTOCOL = "security.protocol";
-    private static final String EXTENSION = "extension_";
+    private static final Pattern EXTENSION = Pattern.compile("(?:extension_|oauth\\.sasl\\.extension\\.)(.*)");
     private static final String HERE = "the source profile";
     private static final Pattern MSK_REGION =
             Pattern.compile("\\.kafka(?:-serverless)?\\.([a-z0-9-]++)\\.amazonaws\\.com");
@@ -186,6 +187,9 @@ final class ProfileConversion {
 
     private void oauth(Map<String, String> options, boolean tls) {
         String url = either(TOKEN_URL, options, "oauth.token.endpoint.uri").orElse("");
+        if (options.containsKey("oauth.access.token.location")) {
+            url = "file:" + options.get("oauth.access.token.location");
+        }
         if (url.startsWith("file:")) {
             add("sasl.oauthbearer.token.file", url.replaceFirst("^file:/*", "/"));
         } else {
@@ -197,13 +201,16 @@ final class ProfileConversion {
                             .ofSource(flow, CLIENT_SECRET, CLIENT_SECRET + ".file of " + HERE)
                             .map(value -> origin(value, CLIENT_SECRET))
                             .orElse("the client secret in " + JAAS));
-            either("sasl.oauthbearer.scope", options, "scope").ifPresent(scope -> add("sasl.oauthbearer.scope", scope));
+            either("sasl.oauthbearer.scope", options, options.containsKey("scope") ? "scope" : "oauth.scope")
+                    .ifPresent(scope -> add("sasl.oauthbearer.scope", scope));
+            either(AUDIENCE, options, "oauth.audience").ifPresent(audience -> add(AUDIENCE, audience));
         }
         options.forEach((name, value) -> {
-            if (name.startsWith(EXTENSION)) {
+            Matcher extension = EXTENSION.matcher(name);
+            if (extension.matches()) {
                 add(
-                        "sasl.oauthbearer.extension." + name.substring(EXTENSION.length()),
-                        Secrets.isSecretName(name) ? "" : value);
+                        "sasl.oauthbearer.extension." + extension.group(1),
+                        Secrets.isSecretName(extension.group(1)) ? "" : value);
             }
         });
         allowUnencrypted(!tls || url.startsWith("http://"));

@@ -82,6 +82,7 @@ final class StrimziCluster {
                 case "clientId" -> put(place, ProfileConversion.CLIENT_ID, value);
                 case "clientSecret" -> put(place, ProfileConversion.CLIENT_SECRET, reference(field, "key"));
                 case "scope" -> put(place, "sasl.oauthbearer.scope", value);
+                case "audience" -> put(place, ProfileConversion.AUDIENCE, value);
                 // Reported as having no equivalent.
                 default -> put(place, "sasl.oauthbearer.strimzi." + field.key(), "");
             }

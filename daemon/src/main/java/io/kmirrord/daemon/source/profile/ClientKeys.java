@@ -60,7 +60,8 @@ final class ClientKeys {
             Pattern.compile("(schema\\.registry|basic\\.auth|bearer\\.auth)\\..*|auto\\.include\\.jmx\\.reporter");
 
     private static final Pattern STANDARD_HANDLER = Pattern.compile(
-            "org\\.apache\\.kafka\\.common\\.security\\.oauthbearer\\.(secured\\.)?OAuthBearerLoginCallbackHandler");
+            "org\\.apache\\.kafka\\.common\\.security\\.oauthbearer\\.(secured\\.)?OAuthBearerLoginCallbackHandler"
+                    + "|io\\.strimzi\\.kafka\\.oauth\\.client\\.JaasClientOauthLoginCallbackHandler");
 
     private ClientKeys() {}
 

@@ -20,7 +20,8 @@ final class ClientProperties {
             "ssl.truststore.password",
             "ssl.keystore.password",
             "ssl.key.password",
-            "sasl.oauthbearer.client.credentials.client.secret");
+            OAuthKeys.TRUST + "password",
+            OAuthKeys.SECRET);
     /** Keys, also ignored ones, whose value makes the profile a secret file. */
     private static final Pattern SECRET_KEY = Pattern.compile(
             "(?!sasl\\.oauthbearer\\.extension\\.).*\\.(password|secret|user\\.info|token|keystore\\.key)");
@@ -48,6 +49,10 @@ final class ClientProperties {
             login(jaas);
         }
         tokenFile();
+        // Kafka's clients ignore a type without a store, and earlier releases accepted it.
+        settings.computeIfPresent(
+                OAuthKeys.TRUST + "type",
+                (key, type) -> settings.containsKey(OAuthKeys.TRUST + "location") ? type : null);
         // A dump of a client's configuration has this default with every mechanism.
         if (!settings.containsKey(OAuthKeys.URL) && "false".equalsIgnoreCase(settings.get(OAuthKeys.ENCODED))) {
             settings.remove(OAuthKeys.ENCODED);

@@ -19,7 +19,6 @@ import org.apache.kafka.common.security.JaasContext;
 record JaasOptions(List<String> mechanisms, Map<String, String> settings) {
     static final String KEY = "sasl.jaas.config";
 
-    private static final String OAUTH = "sasl.oauthbearer.";
     private static final String EXTENSION = "extension_";
     private static final String ANY = "true|false";
 
@@ -46,11 +45,19 @@ record JaasOptions(List<String> mechanisms, Map<String, String> settings) {
             new LoginModule(
                     List.of("OAUTHBEARER"),
                     Map.of(
-                            "clientId", OAUTH + "client.credentials.client.id",
-                            "clientSecret", OAUTH + "client.credentials.client.secret",
-                            "scope", OAUTH + "scope",
-                            "ssl.truststore.location", OAUTH + "token.endpoint.truststore.location"),
-                    Map.of("ssl.truststore.type", "PEM")),
+                            "clientId",
+                            OAuthKeys.ID,
+                            "clientSecret",
+                            OAuthKeys.SECRET,
+                            "scope",
+                            OAuthKeys.SCOPE,
+                            "ssl.truststore.location",
+                            OAuthKeys.TRUST + "location",
+                            "ssl.truststore.type",
+                            OAuthKeys.TRUST + "type",
+                            "ssl.truststore.password",
+                            OAuthKeys.TRUST + "password"),
+                    Map.of()),
             "com.sun.security.auth.module.Krb5LoginModule",
             new LoginModule(
                     List.of("GSSAPI"),
@@ -82,10 +89,14 @@ record JaasOptions(List<String> mechanisms, Map<String, String> settings) {
                     "the login module is not supported, because the daemon loads no class that a"
                             + " profile names; accepted: " + String.join(", ", new TreeMap<>(MODULES).keySet()));
         }
+        boolean oauth = module.mechanisms().contains("OAUTHBEARER");
+        if (oauth && entry.getOptions().keySet().stream().anyMatch(name -> name.startsWith(StrimziOptions.PREFIX))) {
+            return new JaasOptions(module.mechanisms(), StrimziOptions.settings(entry.getOptions()));
+        }
         Map<String, String> settings = new TreeMap<>();
         entry.getOptions().forEach((option, object) -> {
             String value = String.valueOf(object);
-            String key = option.startsWith(EXTENSION) && module.mechanisms().contains("OAUTHBEARER")
+            String key = option.startsWith(EXTENSION) && oauth
                     ? OAuthKeys.EXTENSION + option.substring(EXTENSION.length())
                     : module.keys().get(option);
             if (key != null) {
@@ -93,8 +104,8 @@ record JaasOptions(List<String> mechanisms, Map<String, String> settings) {
             } else if (!module.implied().containsKey(option)
                     || !value.matches("(?i)" + module.implied().get(option))) {
                 throw new IllegalArgumentException("an option of the login module is not supported; accepted: "
-                        + String.join(", ", new TreeMap<>(module.keys()).keySet()) + ", "
-                        + new TreeMap<>(module.implied()));
+                        + String.join(", ", new TreeMap<>(module.keys()).keySet())
+                        + (module.implied().isEmpty() ? "" : ", " + new TreeMap<>(module.implied())));
             }
         });
         return new JaasOptions(module.mechanisms(), settings);

@@ -12,16 +12,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The OAUTHBEARER settings of a profile: a token read from a file, fetched with client credentials, or signed for Amazon MSK. */
 record OAuthKeys(SettingsReader keys, NamedFiles named) {
     private static final String PREFIX = "sasl.oauthbearer.";
     static final String FILE = PREFIX + "token.file";
     static final String URL = PREFIX + "token.endpoint.url";
-    private static final String AUTHORITIES = PREFIX + "token.endpoint.truststore.location";
-    private static final String ID = PREFIX + "client.credentials.client.id";
-    private static final String SECRET = PREFIX + "client.credentials.client.secret";
-    private static final String SCOPE = PREFIX + "scope";
+    static final String TRUST = PREFIX + "token.endpoint.truststore.";
+    static final String ID = PREFIX + "client.credentials.client.id";
+    static final String SECRET = PREFIX + "client.credentials.client.secret";
+    static final String SCOPE = PREFIX + "scope";
+    static final String AUDIENCE = PREFIX + "audience";
     static final String ENCODED = PREFIX + "header.urlencode";
     static final String EXTENSION = PREFIX + "extension.";
 
@@ -35,8 +37,10 @@ record OAuthKeys(SettingsReader keys, NamedFiles named) {
     static final String AWS_FILE = "sasl.aws.credentials.file";
     static final String AWS_REGION = "sasl.aws.region";
     private static final Pattern REGION = Pattern.compile("[a-z]+(-[a-z]+)+-[0-9]+");
-    static final List<String> ALL =
-            List.of(FILE, URL, AUTHORITIES, ID, SECRET + ".file", SCOPE, ENCODED, AWS_FILE, AWS_REGION);
+    private static final List<String> OF_ENDPOINT = List.of(
+            URL, TRUST + "location", TRUST + "type", TRUST + "password.file", ID, SECRET + ".file", SCOPE, AUDIENCE);
+    static final List<String> ALL = Stream.concat(OF_ENDPOINT.stream(), Stream.of(FILE, ENCODED, AWS_FILE, AWS_REGION))
+            .toList();
 
     void read(boolean unencrypted, Map<String, Object> properties) {
         Map<String, String> options = new LinkedHashMap<>();
@@ -54,12 +58,12 @@ record OAuthKeys(SettingsReader keys, NamedFiles named) {
         Class<? extends TokenLogin> login;
         if (keys.isSet(AWS_FILE) || keys.isSet(AWS_REGION)) {
             named.unused(
-                    List.of(FILE, URL, AUTHORITIES, ID, SECRET + ".file", SCOPE), "sasl.aws.* selects Amazon MSK IAM");
+                    Stream.concat(Stream.of(FILE), OF_ENDPOINT.stream()).toList(), "sasl.aws.* selects Amazon MSK IAM");
             options.put(MskTokens.REGION_OPTION, keys.required(AWS_REGION, "", OAuthKeys::region));
             url = fileUrl(AWS_FILE);
             login = MskTokens.class;
         } else if (keys.isSet(FILE)) {
-            named.unused(List.of(URL, AUTHORITIES, ID, SECRET + ".file", SCOPE), FILE + " is set");
+            named.unused(OF_ENDPOINT, FILE + " is set");
             url = fileUrl(FILE);
             login = FileTokens.class;
         } else {
@@ -74,16 +78,33 @@ record OAuthKeys(SettingsReader keys, NamedFiles named) {
             if (!encoded.isEmpty()) {
                 options.put(EndpointTokens.ENCODED_OPTION, encoded);
             }
-            named.path(AUTHORITIES, false, path -> {
-                options.put("ssl.truststore.type", "PEM");
-                options.put("ssl.truststore.location", path);
-            });
+            String audience = keys.optional(AUDIENCE, "", text -> text);
+            if (!audience.isEmpty()) {
+                options.put(EndpointTokens.AUDIENCE_OPTION, audience);
+            }
+            truststore(options);
         }
         properties.put(URL, url);
         properties.put("sasl.login.callback.handler.class", login.getName());
         properties.put(
                 "sasl.jaas.config",
                 Jaas.entry("org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule", options));
+    }
+
+    private void truststore(Map<String, String> options) {
+        if (!keys.isSet(TRUST + "location")) {
+            named.unused(List.of(TRUST + "password.file"), TRUST + "location is not set");
+            return;
+        }
+        String password = named.line(TRUST + "password.file");
+        // Only PEM files have no password, and Java's PKCS12 also reads JKS.
+        options.put(
+                "ssl.truststore.type",
+                keys.optional(TRUST + "type", password.isEmpty() ? "PEM" : "PKCS12", TlsKeys::type));
+        named.path(TRUST + "location", false, path -> options.put("ssl.truststore.location", path));
+        if (!password.isEmpty()) {
+            options.put("ssl.truststore.password", password);
+        }
     }
 
     private static String address(String text, boolean unencrypted) {

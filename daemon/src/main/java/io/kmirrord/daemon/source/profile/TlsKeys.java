@@ -104,7 +104,7 @@ record TlsKeys(SettingsReader keys, NamedFiles named) {
         return text;
     }
 
-    private static String type(String text) {
+    static String type(String text) {
         String type = text.toUpperCase(Locale.ROOT);
         if (!List.of("PEM", "JKS", "PKCS12").contains(type)) {
             throw new IllegalArgumentException("'" + text + "'; accepted: PEM, JKS, PKCS12");

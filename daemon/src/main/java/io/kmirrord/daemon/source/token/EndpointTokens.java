@@ -8,6 +8,8 @@ import io.kmirrord.protocol.security.TokenLogin;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URL;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -37,6 +39,9 @@ public final class EndpointTokens extends TokenLogin {
      */
     public static final String ENCODED_OPTION = "formEncoded";
 
+    /** The JAAS option with the request's {@code audience} parameter, which Kafka's own request lacks. */
+    public static final String AUDIENCE_OPTION = "audience";
+
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int TIMEOUT_MS = 10_000;
     /** For a response without {@code expires_in}. Kafka's login refreshes five minutes earlier. */
@@ -46,12 +51,16 @@ public final class EndpointTokens extends TokenLogin {
     private final List<HttpRequestFormatter> requests = new ArrayList<>();
 
     private @Nullable SSLSocketFactory tls;
+    private String moreParameters = "";
 
     @Override
     public void configure(Map<String, ?> configs, String mechanism, List<AppConfigurationEntry> entries) {
         super.configure(configs, mechanism, entries);
         JaasOptionsUtils options = new JaasOptionsUtils(mechanism, entries);
         Object chosen = JaasOptionsUtils.getOptions(mechanism, entries).get(ENCODED_OPTION);
+        Object audience = JaasOptionsUtils.getOptions(mechanism, entries).get(AUDIENCE_OPTION);
+        moreParameters =
+                audience == null ? "" : "&audience=" + URLEncoder.encode(audience.toString(), StandardCharsets.UTF_8);
         requests.clear();
         for (boolean encoded : chosen == null ? List.of(false, true) : List.of(chosen.equals("true"))) {
             Map<String, Object> settings = new HashMap<>(configs);
@@ -99,7 +108,11 @@ public final class EndpointTokens extends TokenLogin {
                     https.setSSLSocketFactory(tls);
                 }
                 return HttpJwtRetriever.post(
-                        connection, format.formatHeaders(), format.formatBody(), TIMEOUT_MS, TIMEOUT_MS);
+                        connection,
+                        format.formatHeaders(),
+                        format.formatBody() + moreParameters,
+                        TIMEOUT_MS,
+                        TIMEOUT_MS);
             } finally {
                 connection.disconnect();
             }

@@ -30,6 +30,7 @@ final class EndpointTokensTest {
 
     private final List<String> received = new CopyOnWriteArrayList<>();
     private volatile String accepted = "";
+    private volatile String body = "";
     private HttpServer server;
 
     @BeforeAll
@@ -42,7 +43,7 @@ final class EndpointTokensTest {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/token", exchange -> {
             try (exchange) {
-                exchange.getRequestBody().readAllBytes();
+                body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
                 String header = exchange.getRequestHeaders().getFirst("Authorization");
                 String credentials = new String(Base64.getDecoder().decode(header.substring("Basic ".length())), UTF_8);
                 received.add(credentials);
@@ -124,5 +125,12 @@ final class EndpointTokensTest {
                     .contains(path + "?...")
                     .doesNotContain("hunter2");
         }
+    }
+
+    @Test
+    void anAudienceIsAParameterOfTheRequest() throws Exception {
+        accepted = RAW;
+        login(tokens("/token", Map.of(EndpointTokens.AUDIENCE_OPTION, "urn:kafka&west")));
+        assertThat(body).isEqualTo("grant_type=client_credentials&audience=urn%3Akafka%26west");
     }
 }
