@@ -66,6 +66,15 @@ public record Observation(
 
     /** Returns the evidence about the topics with matching names. */
     public Evidence evidence(Predicate<String> wanted) {
+        return evidence(wanted, Rehearsal.Fault::lasting);
+    }
+
+    /** Returns the evidence for a move or its plan. These predict what happens now, so a new fault of a rehearsal counts, as in {@code check}. */
+    public Evidence evidenceForMove(Predicate<String> wanted) {
+        return evidence(wanted, fault -> true);
+    }
+
+    private Evidence evidence(Predicate<String> wanted, Predicate<Rehearsal.Fault> faults) {
         Map<Integer, Long> reportingMs = reportingNodes();
         List<PartitionEvidence> partitions = new ArrayList<>();
         for (StateView.DesiredTopic desired : facts.topics().values()) {
@@ -92,7 +101,11 @@ public record Observation(
             }
         }
         return new Evidence(
-                        partitions, reports(partitions), coordinated(), nodes(), new Evidence.NotListed(NOT_QUERIED))
+                        partitions,
+                        reports(partitions, faults),
+                        coordinated(),
+                        nodes(),
+                        new Evidence.NotListed(NOT_QUERIED))
                 .only(wanted)
                 .withoutOutdatedItems(name ->
                         !topics.getOrDefault(name, DestinationTopic.HIDDEN).isHidden());
@@ -248,7 +261,8 @@ public record Observation(
     }
 
     /** Adds the working daemons' bridges, and their rehearsals while a partition has yet to open. */
-    private Map<String, RecordValue.SyncReport> reports(List<PartitionEvidence> partitions) {
+    private Map<String, RecordValue.SyncReport> reports(
+            List<PartitionEvidence> partitions, Predicate<Rehearsal.Fault> faults) {
         Map<Integer, Rehearsal> rehearsals = new HashMap<>();
         Map<Integer, BridgeCondition> bridges = new HashMap<>();
         for (int node : brokers) {
@@ -260,7 +274,7 @@ public record Observation(
         }
         boolean fenced = partitions.stream().anyMatch(one -> one.isActive() || one.state() != StateName.STOPPED);
         return new NodeReports(bridges, new Rehearsals(facts.mirror(), fenced ? rehearsals : Map.of()))
-                .addedTo(facts.notSynced());
+                .addedTo(facts.notSynced(), faults);
     }
 
     private List<Evidence.Node> nodes() {

@@ -78,7 +78,7 @@ public record MoveCheck(
     /** Leaves out the topics that were excluded since discovery last reported them. */
     public Evidence evidence(Observation seen) {
         TopicPatterns excluded = Patterns.parse(seen.facts().definition().excludes());
-        return seen.evidence(
+        return seen.evidenceForMove(
                 selected.and(topic -> seen.facts().topics().containsKey(topic) || !excluded.matches(topic)));
     }
 

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Derives a mirror's reports from the reports of the working daemons about their own nodes. Pure.
@@ -21,9 +22,15 @@ public record NodeReports(Map<Integer, BridgeCondition> bridges, Rehearsals rehe
 
     /** Returns a mirror's reports, and those about degraded bridges and lasting faults if there are any. */
     public Map<String, RecordValue.SyncReport> addedTo(Map<String, RecordValue.SyncReport> reports) {
+        return addedTo(reports, Rehearsal.Fault::lasting);
+    }
+
+    /** Does the same with a choice of the faults. */
+    public Map<String, RecordValue.SyncReport> addedTo(
+            Map<String, RecordValue.SyncReport> reports, Predicate<Rehearsal.Fault> faults) {
         Map<String, RecordValue.SyncReport> all = new HashMap<>(reports);
         MirrorReports.add(all, BRIDGES, degradations());
-        MirrorReports.add(all, Rehearsals.SUBJECT, rehearsals.items(Rehearsal.Fault::lasting));
+        MirrorReports.add(all, Rehearsals.SUBJECT, rehearsals.items(faults));
         return all;
     }
 

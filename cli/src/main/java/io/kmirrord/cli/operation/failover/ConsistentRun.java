@@ -33,6 +33,8 @@ import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.report.MirrorReport;
+import io.kmirrord.cli.report.ReadinessReport;
 import io.kmirrord.cli.report.RecoveryPointReport;
 import io.kmirrord.cli.report.RecoverySetsReport;
 import io.kmirrord.statemachine.assessment.Assessment;
@@ -237,6 +239,8 @@ public record ConsistentRun(
         MoveCheck check = check();
         Observation seen = check.observe();
         Evidence known = check.evidence(seen);
+        List<String> warnings = new ArrayList<>(GapWarnings.of(destination, mirror(), plan.gap(), check.selected()));
+        ReadinessReport.reminder(MirrorReport.of(seen, check.selected(), known)).ifPresent(warnings::add);
         return new RecoveryPointReport(
                 VERB,
                 mirror(),
@@ -253,7 +257,7 @@ public record ConsistentRun(
                         : plan.command(sets, selection.running(), drill).orElse(null),
                 check.findings(seen),
                 Figure.of(Assessment.of(known, call.clock().millis()).loss()),
-                GapWarnings.of(destination, mirror(), plan.gap(), check.selected()));
+                warnings);
     }
 
     private void confirm(Consent consent, RecoveryPointReport preview, Selection selection) {

@@ -15,6 +15,7 @@ import io.kmirrord.cli.plan.PlainFailover;
 import io.kmirrord.cli.report.MirrorReport;
 import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.cli.report.PlanReport;
+import io.kmirrord.cli.report.ReadinessReport;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.LiveEvidence;
@@ -77,6 +78,7 @@ public record MovePreview(Invocation call, DesiredStateVerb verb) {
             warnings.add(DrillMarks.endFirst(call.mirror(), drilled));
         }
         destination.read(view -> DrillMarks.unfinished(view, call.mirror())).ifPresent(warnings::add);
+        ReadinessReport.reminder(seen).ifPresent(warnings::add);
         FirstReplication.unfinished(seen.evidence()).ifPresent(warnings::add);
         if (!PlainFailover.ignoresProtection(seen.config())) {
             warnings.add(PlainFailover.EXACTLY_ONCE);
@@ -94,7 +96,7 @@ public record MovePreview(Invocation call, DesiredStateVerb verb) {
     private Assessed assess(Destination destination, TopicPatterns patterns) {
         Predicate<String> wanted = Snapshot.wanted(patterns);
         Observation seen = observe(destination, patterns);
-        MirrorReport reported = MirrorReport.of(seen, wanted, seen.evidence(wanted));
+        MirrorReport reported = MirrorReport.of(seen, wanted, seen.evidenceForMove(wanted));
         if (reported.evidence().partitions().stream().noneMatch(PartitionEvidence::isActive)
                 && !reported.assessment().has(FindingCode.TOPIC_MISSING)) {
             return new Assessed(reported, PromotionOutlook.NONE);
@@ -108,7 +110,7 @@ public record MovePreview(Invocation call, DesiredStateVerb verb) {
         SurveyResult result = response.result();
         // The survey takes time, and its discovery may have started topics.
         seen = observe(destination, patterns);
-        Evidence evidence = seen.evidence(wanted);
+        Evidence evidence = seen.evidenceForMove(wanted);
         MirrorReport surveyed = MirrorReport.of(
                 seen,
                 wanted,
