@@ -36,7 +36,7 @@ record Assembly(List<AutoCloseable> parts) implements AutoCloseable {
     private static final Duration BRIDGE_MIN_BACKOFF = Duration.ofMillis(100);
     private static final Duration BRIDGE_MAX_BACKOFF = Duration.ofSeconds(2);
     private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(5);
-    private static final int BRIDGE_MAX_FRAME_BYTES = 32 << 20;
+
     /** Not bounded here: data in flight is bounded by the fetch memory, and by the bridge, which stops reading. */
     private static final long BRIDGE_IN_FLIGHT_BYTES = Long.MAX_VALUE / 2;
 
@@ -59,7 +59,7 @@ record Assembly(List<AutoCloseable> parts) implements AutoCloseable {
         BridgeClient bridge = BridgeClients.connect(new ClientConfig(
                 config.append().bridgeSocket(),
                 "kmirrord",
-                BRIDGE_MAX_FRAME_BYTES,
+                ClientConfig.ANY_FRAME_BYTES,
                 BRIDGE_IN_FLIGHT_BYTES,
                 BRIDGE_TIMEOUT,
                 BRIDGE_MIN_BACKOFF,

@@ -27,7 +27,7 @@ import org.apache.kafka.common.utils.internals.CloseableIterator;
 record SalvageFile(RecordValue.Salvage salvage, Consumer<String> progress) {
     private static final int PREFIX_BYTES = 12;
     /** Above a broker's default request limit. A damaged length must not exhaust the heap. */
-    private static final int MAX_BATCH_BYTES = 128 << 20;
+    static final int MAX_BATCH_BYTES = 128 << 20;
 
     /** Passes on each batch and its position, from a byte position on. A read from 0 verifies the file's checksum at its end. */
     void read(long start, BiConsumer<RecordBatch, Long> batches) throws IOException {
@@ -62,11 +62,13 @@ record SalvageFile(RecordValue.Salvage salvage, Consumer<String> progress) {
         try {
             long offset = in.readLong();
             int length = in.readInt();
-            if (offset < 0
-                    || offset >= salvage.endOffset()
-                    || length <= 0
-                    || length > Math.min(MAX_BATCH_BYTES, salvage.bytes() - position)) {
+            if (offset < 0 || offset >= salvage.endOffset() || length <= 0 || length > salvage.bytes() - position) {
                 throw damaged("no valid record batch at byte " + position);
+            }
+            if (length > MAX_BATCH_BYTES) {
+                throw new ReplayException("the batch at offset " + offset + " of " + salvage.path() + " has " + length
+                        + " bytes; accepted: up to " + MAX_BATCH_BYTES
+                        + ". Read it with `mirrorctl salvage export` and kafka-dump-log.sh");
             }
             byte[] content = new byte[PREFIX_BYTES + length];
             ByteBuffer.wrap(content).putLong(offset).putInt(length);

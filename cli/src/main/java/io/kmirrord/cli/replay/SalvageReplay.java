@@ -168,8 +168,8 @@ final class SalvageReplay {
             replayed.set(lost.count());
             return;
         }
-        TargetTopic topic = existing.orElseGet(() -> cluster.create(
-                TargetTopic.recovered(target.topic(), target.partition(), cluster.topic(active.topic()))));
+        TargetTopic topic = existing.orElseGet(() -> cluster.create(TargetTopic.recovered(
+                target.topic(), target.partition(), cluster.topic(active.topic()), lost.largestBytes())));
         Delivery delivery = new Delivery(salvage, cluster, target, progress);
         long end = cluster.logEnd(target);
         long earliest = topic.hasId(salvage.topicId())

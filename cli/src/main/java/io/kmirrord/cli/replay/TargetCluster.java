@@ -2,6 +2,7 @@
 package io.kmirrord.cli.replay;
 
 import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.kafka.AnswerLimit;
 import io.kmirrord.statetopic.kafka.RoutedClients;
 import java.io.IOException;
 import java.time.Duration;
@@ -70,7 +71,7 @@ final class TargetCluster implements AutoCloseable {
     TargetCluster(String name, StateTopicConfig config) {
         this.name = name;
         this.config = config;
-        this.network = RoutedClients.network(properties());
+        this.network = AnswerLimit.of(RoutedClients.network(properties()), SalvageFile.MAX_BATCH_BYTES + FETCH_BYTES);
         this.admin = RoutedClients.admin(properties());
     }
 

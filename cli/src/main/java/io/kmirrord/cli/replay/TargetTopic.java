@@ -19,10 +19,11 @@ record TargetTopic(TopicDescription description, Map<String, String> configs) {
     private static final int MIB = 1 << 20;
 
     /** Returns a topic that keeps every record, whatever the brokers' defaults are. */
-    static NewTopic recovered(String name, int partition, Optional<TargetTopic> original) {
+    static NewTopic recovered(String name, int partition, Optional<TargetTopic> original, int largestRecordBytes) {
         int partitions =
                 Math.max(partition + 1, original.map(TargetTopic::partitions).orElse(0));
-        long withHeaders = (long) original.map(TargetTopic::maxBatchBytes).orElse(MIB) + MIB;
+        long withHeaders =
+                (long) Math.max(original.map(TargetTopic::maxBatchBytes).orElse(MIB), largestRecordBytes) + MIB;
         return new NewTopic(name, Optional.of(partitions), original.map(topic ->
                         (short) topic.description.partitions().get(0).replicas().size()))
                 .configs(Map.of(

@@ -39,8 +39,6 @@ final class BridgeEffects {
     /** The timeout of each wait for replicas. A longer wait fails with an error that names them, and is retried. */
     private static final int WAIT_MS = 20_000;
 
-    private static final int LAST_BATCH_BYTES = 1 << 20;
-
     /** A log of more batches than this holds records: stops leave few control batches, of 78 bytes at most. */
     private static final int MOST_CONTROL_BATCHES = 500;
 
@@ -101,7 +99,11 @@ final class BridgeEffects {
         boolean mayHaveGap = log.epochs().stream().anyMatch(entry -> entry.epoch() >= EpochBlocks.BLOCK);
         return offsets == 0 || (offsets > MOST_CONTROL_BATCHES && !mayHaveGap)
                 ? CompletableFuture.completedFuture(false)
-                : controlOnly(partition, log.logStartOffset(), log.logEndOffset(), MOST_CONTROL_BATCHES);
+                : controlOnly(partition, log.logStartOffset(), log.logEndOffset(), MOST_CONTROL_BATCHES)
+                        // A batch that exceeds a frame is not a control batch.
+                        .exceptionallyCompose(problem -> BridgeReads.isRejection(problem, ErrorCode.FRAME_TOO_LARGE)
+                                ? CompletableFuture.completedFuture(false)
+                                : CompletableFuture.failedFuture(problem));
     }
 
     /** A read ends with its segment, and each offset gap can start a new one. */
@@ -332,9 +334,8 @@ final class BridgeEffects {
         return describeLight(partition.bridgeId())
                 .thenCompose(log -> log.logEndOffset() == log.logStartOffset()
                         ? CompletableFuture.completedFuture(Optional.empty())
-                        : readIfLocal(partition, log.logEndOffset() - 1, LAST_BATCH_BYTES)
-                                .thenApply(records ->
-                                        markIn(RecordBatches.headers(Unpooled.wrappedBuffer(records.records())), id)));
+                        : headerAt(partition, log.logEndOffset() - 1)
+                                .thenApply(last -> markIn(last.stream().toList(), id)));
     }
 
     /**
@@ -354,6 +355,19 @@ final class BridgeEffects {
     /** Reads raw batches, starting at an offset. */
     CompletableFuture<Response.Records> read(MirrorPartition partition, long offset, int maxBytes) {
         return bridge.send(new Request.Read(partition.bridgeId(), offset, maxBytes), Response.Records.class);
+    }
+
+    /**
+     * Reads the header of the first batch from an offset on; empty if there is no local one. The whole batch could exceed this
+     * broker's {@code max.frame.bytes}, which must prevent neither a stop nor a comparison.
+     */
+    CompletableFuture<Optional<BatchHeader>> headerAt(MirrorPartition partition, long offset) {
+        return readIfLocal(partition, offset, Request.Read.HEADER_ONLY).thenApply(read -> {
+            byte[] header =
+                    new byte[Math.min(Request.Read.HEADER_ONLY, read.records().remaining())];
+            read.records().duplicate().get(header);
+            return header.length == 0 ? Optional.empty() : Optional.of(RecordBatches.headerOnly(header));
+        });
     }
 
     /** Like {@link #read}, but without batches if they are only in tiered storage, as all of an idle partition can be. */

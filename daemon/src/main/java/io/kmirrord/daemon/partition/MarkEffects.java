@@ -6,14 +6,12 @@ import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
-import io.kmirrord.protocol.RecordBatches;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Event;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statetopic.kafka.Problems;
-import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -109,9 +107,8 @@ final class MarkEffects {
             return CompletableFuture.completedFuture(Decision.RETRY);
         }
         // No transaction is open, so a transactional log ends with a marker, which its readers must already skip.
-        return local.readIfLocal(partition, lmo - 1, 1)
-                .thenApply(last -> RecordBatches.headers(Unpooled.wrappedBuffer(last.records())).stream()
-                                .anyMatch(batch -> batch.isControl() && batch.producerId() >= 0)
+        return local.headerAt(partition, lmo - 1)
+                .thenApply(last -> last.stream().anyMatch(batch -> batch.isControl() && batch.producerId() >= 0)
                         ? Decision.WRITE
                         : Decision.OMIT);
     }

@@ -12,13 +12,11 @@ import io.kmirrord.protocol.EpochEnd;
 import io.kmirrord.protocol.EpochQuery;
 import io.kmirrord.protocol.ListedOffset;
 import io.kmirrord.protocol.OffsetSpec;
-import io.kmirrord.protocol.RecordBatches;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.Event;
 import io.kmirrord.statemachine.Tail;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
-import io.netty.buffer.Unpooled;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -275,7 +273,7 @@ final class SourceEffects {
         return source(partition)
                 .thenCompose(source -> source.topic(partition)
                         .thenApply(topic -> new LogComparison(
-                                offset -> localBatchAt(partition, offset),
+                                offset -> local.headerAt(partition, offset),
                                 offset -> source.batchAt(partition, topic, offset),
                                 () -> earliest(
                                         source,
@@ -287,12 +285,6 @@ final class SourceEffects {
     /** Returns the offset after the last local batch that is equal on the source; -1 if there is none. */
     CompletableFuture<Long> commonEnd(MirrorPartition partition) {
         return compareBelow(partition, Effect.CompareTail.LOG_END).thenApply(LastBatch::commonEnd);
-    }
-
-    private CompletableFuture<Optional<BatchHeader>> localBatchAt(MirrorPartition partition, long offset) {
-        return local.readIfLocal(partition, offset, MirrorSource.ONE_BATCH)
-                .thenApply(records -> RecordBatches.headers(Unpooled.wrappedBuffer(records.records())).stream()
-                        .findFirst());
     }
 
     static TopicPartition name(MirrorPartition partition) {

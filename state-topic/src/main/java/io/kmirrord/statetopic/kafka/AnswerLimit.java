@@ -81,7 +81,7 @@ public final class AnswerLimit {
                     HostResolver.class);
             create.setAccessible(true);
             Admin admin = (Admin) create.invoke(null, new AdminClientConfig(properties), null, resolver);
-            set(admin, "client", SELECTOR);
+            set(admin, BYTES, "client", SELECTOR);
             return admin;
         } catch (ReflectiveOperationException e) {
             throw e.getCause() instanceof RuntimeException rejected
@@ -94,25 +94,30 @@ public final class AnswerLimit {
 
     /** Returns the same client, which closes connections that announce a larger response. */
     public static <K, V> KafkaConsumer<K, V> of(KafkaConsumer<K, V> consumer) {
-        set(consumer, "delegate", "client", "client", SELECTOR);
+        set(consumer, BYTES, "delegate", "client", "client", SELECTOR);
         return consumer;
     }
 
     static <K, V> KafkaProducer<K, V> of(KafkaProducer<K, V> producer) {
-        set(producer, "sender", "client", SELECTOR);
+        set(producer, BYTES, "sender", "client", SELECTOR);
         return producer;
     }
 
     /** As {@link #of(KafkaConsumer)}. */
     public static NetworkClient of(NetworkClient network) {
-        set(network, SELECTOR);
+        return of(network, BYTES);
+    }
+
+    /** As {@link #of(NetworkClient)}, with another limit, for a client that fetches records. */
+    public static NetworkClient of(NetworkClient network, int bytes) {
+        set(network, bytes, SELECTOR);
         return network;
     }
 
-    private static void set(Object client, String... path) {
+    private static void set(Object client, int bytes, String... path) {
         try {
             Object holder = member(client, path);
-            field(holder, LIMIT).setInt(holder, BYTES);
+            field(holder, LIMIT).setInt(holder, bytes);
         } catch (ReflectiveOperationException | RuntimeException e) {
             LOG.warn(
                     "cannot limit the size of responses to {} with this version of Java or of the Kafka clients",

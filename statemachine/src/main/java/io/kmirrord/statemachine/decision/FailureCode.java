@@ -176,7 +176,7 @@ public enum FailureCode {
             true,
             "a batch is too large for the destination",
             "if the message names segment.bytes, the next config sync raises it automatically; otherwise"
-                    + " raise max.frame.bytes of the storage bridge"),
+                    + " raise max.frame.bytes of the storage bridge on every broker, and restart the brokers"),
     /** Persists until the topic is rewritten, or retention on the source has removed such records. */
     OLD_MESSAGE_FORMAT(
             true,

@@ -36,6 +36,10 @@ import org.jspecify.annotations.Nullable;
 final class ClientConnection {
     private static final System.Logger LOG = System.getLogger(ClientConnection.class.getName());
     private static final long HELLO_ID = 1;
+    private static final long FRAME_LIMIT_ID = Long.MAX_VALUE;
+    /** The default of {@code max.frame.bytes}, which is assumed for a bridge that has not reported its own. */
+    private static final int ASSUMED_FRAME_BYTES = 32 << 20;
+
     private static final int SOCKET_BUFFER_BYTES = 1 << 20;
 
     /** Below the bridge's default {@code max.requests.in.flight}, which a command on thousands of partitions would exceed. */
@@ -65,6 +69,17 @@ final class ClientConnection {
     private long lastId = HELLO_ID;
     /** 0 until the HELLO response arrives. */
     private int version;
+
+    /** The bridge would close the connection for a larger frame, and thereby fail the requests of all partitions. */
+    private int bridgeFrameBytes = ASSUMED_FRAME_BYTES;
+
+    private FrameLimit frameLimit = FrameLimit.REQUESTED;
+
+    private enum FrameLimit {
+        REQUESTED,
+        REPORTED,
+        UNSUPPORTED
+    }
 
     private ClientConnection(ClientConfig config, ClientLoop loop, SocketChannel channel, SelectionKey key) {
         this.config = config;
@@ -103,9 +118,15 @@ final class ClientConnection {
     }
 
     private void sendUnsent() {
-        while (pending.size() < MAX_PENDING && !unsent.isEmpty()) {
+        while (pending.size() < MAX_PENDING && !unsent.isEmpty() && !awaitsFrameLimit(unsent.element().request)) {
             enqueue(unsent.remove());
         }
+    }
+
+    private boolean awaitsFrameLimit(Request request) {
+        return frameLimit == FrameLimit.REQUESTED
+                && request instanceof Request.Append append
+                && append.records().remaining() > ASSUMED_FRAME_BYTES / 2;
     }
 
     private void enqueue(PendingRequest<?> request) {
@@ -113,12 +134,16 @@ final class ClientConnection {
         EncodedFrame frame;
         try {
             frame = Frames.encode(version, id, request.request);
-            if (frame.remaining() > config.maxFrameBytes()) {
+            int limit = Math.min(config.maxFrameBytes(), bridgeFrameBytes);
+            if (frame.remaining() > limit) {
                 throw new BridgeException(
                         ErrorCode.FRAME_TOO_LARGE,
-                        config.maxFrameBytes(),
+                        limit,
                         Frames.nameOf(request.request) + " of " + frame.remaining() + " bytes; accepted: at most "
-                                + config.maxFrameBytes() + " (max.frame.bytes)");
+                                + limit + " (max.frame.bytes)"
+                                + (frameLimit == FrameLimit.UNSUPPORTED
+                                        ? "; a higher value needs a storage bridge of 0.7.0 or later"
+                                        : ""));
             }
         } catch (BridgeException | IllegalArgumentException | ArithmeticException e) {
             request.fail(e);
@@ -201,6 +226,14 @@ final class ClientConnection {
     }
 
     private void onAnswer(long id, Response response) throws IOException, BridgeException {
+        if (id == FRAME_LIMIT_ID) {
+            frameLimit = FrameLimit.UNSUPPORTED;
+            if (response instanceof Response.FrameLimit reported) {
+                frameLimit = FrameLimit.REPORTED;
+                bridgeFrameBytes = reported.bytes();
+            }
+            return;
+        }
         if (id == 0 || id == HELLO_ID || id == watchId) {
             onConnectionAnswer(id, response);
             return;
@@ -224,6 +257,7 @@ final class ClientConnection {
             throw refused.toException();
         } else if (id == HELLO_ID && response instanceof Response.Hello hello && version == 0) {
             version = WireVersion.negotiate(hello.version(), hello.version());
+            writer.add(Frames.encode(version, FRAME_LIMIT_ID, new Request.DescribeFrameLimit()), () -> {});
             loop.onHello(hello);
         } else if (id == watchId && response instanceof Response.WatchUpdate update && follower != null) {
             guard(() -> follower.onUpdate(update));
@@ -242,8 +276,8 @@ final class ClientConnection {
             if (nowNs - request.deadlineNs > 0) {
                 waiting.remove();
                 request.fail(new IOException(Frames.nameOf(request.request)
-                        + " was not sent in time, because the bridge has not responded to " + MAX_PENDING
-                        + " earlier requests"));
+                        + " was not sent in time, because the bridge has not responded to "
+                        + (frameLimit == FrameLimit.REQUESTED ? "" : MAX_PENDING + " ") + "earlier requests"));
             }
         }
         extendForTruncations(nowNs);

@@ -273,6 +273,9 @@ public sealed interface Request {
     /** Returns the state of the bridge itself. Response: {@link Response.BridgeState}. */
     record DescribeBridge() implements Request {}
 
+    /** Returns the bridge's {@code max.frame.bytes}. Unknown to a bridge before 0.7.0. Response: {@link Response.FrameLimit}. */
+    record DescribeFrameLimit() implements Request {}
+
     /**
      * Sets the same RPO limit on all of the topics atomically. Idempotent. A value that cannot follow the current one fails with
      * {@link ErrorCode#NOT_MONOTONIC}. Response: {@link Response.Written}.

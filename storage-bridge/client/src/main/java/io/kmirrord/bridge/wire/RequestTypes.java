@@ -348,6 +348,12 @@ final class RequestTypes {
                     (out, m) -> {},
                     in -> new Request.DescribeBridge()),
             new MessageType<>(
+                    48,
+                    "DESCRIBE_FRAME_LIMIT",
+                    Request.DescribeFrameLimit.class,
+                    (out, m) -> {},
+                    in -> new Request.DescribeFrameLimit()),
+            new MessageType<>(
                     30,
                     "PUT_RPO_LIMIT",
                     Request.PutRpoLimit.class,

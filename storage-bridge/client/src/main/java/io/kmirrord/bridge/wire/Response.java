@@ -211,6 +211,9 @@ public sealed interface Response {
     /** The listeners and principals whose clients are moved; none if no move is in force. */
     record Move(List<String> clients) implements Response {}
 
+    /** The largest frame that the bridge reads or writes, header included. It closes a connection that sends a larger one. */
+    record FrameLimit(int bytes) implements Response {}
+
     /**
      * The failures of a hook since the node started.
      *

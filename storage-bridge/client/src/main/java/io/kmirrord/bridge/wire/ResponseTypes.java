@@ -85,6 +85,12 @@ final class ResponseTypes {
                             in.map("fences", r -> r.uuid("topic id"), ValueFields::fence),
                             in.list("partitions", DescriptionFields::partition))),
             new MessageType<>(
+                    92,
+                    "FRAME_LIMIT",
+                    Response.FrameLimit.class,
+                    (out, m) -> out.int32(m.bytes()),
+                    in -> new Response.FrameLimit(in.int32("bytes"))),
+            new MessageType<>(
                     68,
                     "BEGUN",
                     Response.Begun.class,

@@ -157,8 +157,12 @@ final class Connection {
                         ErrorCode.MALFORMED, "correlation id " + header.correlationId() + "; accepted: 1 or more");
             }
             admit(header, request);
-            handedOn = true;
-            dispatcher.submit(this, header.correlationId(), request, body);
+            if (request instanceof Request.DescribeFrameLimit) {
+                answer(header.correlationId(), new Response.FrameLimit(maxFrameBytes));
+            } else {
+                handedOn = true;
+                dispatcher.submit(this, header.correlationId(), request, body);
+            }
         } catch (BridgeException e) {
             if (version == 0 || header.version() != version || header.correlationId() < 1) {
                 refuseAndClose(Math.max(0, header.correlationId()), e);

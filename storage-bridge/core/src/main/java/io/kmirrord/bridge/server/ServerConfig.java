@@ -13,7 +13,7 @@ import java.util.Set;
  * socket.path             absolute path, at most 100 bytes; default /run/kmirrord-bridge/bridge.sock, for which
  *                         the agent gives one per node
  * allowed.users           user names or uids, comma-separated; default: the broker's own user and root
- * buffer.memory.bytes     bodies of requests, direct memory; default 67108864
+ * buffer.memory.bytes     bodies of requests, direct memory; default 67108864, or max.frame.bytes if that is larger
  * max.frame.bytes         largest frame either way, at most buffer.memory.bytes; default 33554432
  * operation.threads       1 to 64; default 4
  * wait.threads            threads for operations that wait for replicas, 1 to 256; default 32
@@ -69,8 +69,11 @@ public record ServerConfig(
     /** As {@link #parse(Map, Set)}; also throws the problems that the reader has already found in the other keys. */
     public static ServerConfig parse(PropertyReader settings, Set<String> otherKeys) {
         settings.refuseUnknown(KEYS, otherKeys);
-        long bufferMemory = settings.number("buffer.memory.bytes", 64L << 20, 64L << 10, 1L << 40);
-        long maxFrame = settings.number("max.frame.bytes", Math.min(32L << 20, bufferMemory), 64L << 10, 1L << 30);
+        // Raising only max.frame.bytes, as the remedy for a large batch says, must not invalidate the settings.
+        long givenMemory = settings.number("buffer.memory.bytes", -1, 64L << 10, 1L << 40);
+        long maxFrame = settings.number(
+                "max.frame.bytes", givenMemory < 0 ? 32L << 20 : Math.min(32L << 20, givenMemory), 64L << 10, 1L << 30);
+        long bufferMemory = givenMemory < 0 ? Math.max(64L << 20, pages(maxFrame)) : givenMemory;
         if (pages(maxFrame) > bufferMemory) {
             settings.problem("max.frame.bytes " + maxFrame + " is above buffer.memory.bytes " + bufferMemory
                     + ": such a frame could never be read; lower the first or raise the second");

@@ -39,6 +39,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
@@ -205,6 +206,41 @@ class BridgeClientTest {
                             BridgeException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.FRAME_TOO_LARGE));
             assertThat(fixture.server().counters().requestsTotal.get()).isEqualTo(1); // HELLO
             new Sent(client, append(0, 0, ByteBuffer.allocate(99_000))).answer.get(10, TimeUnit.SECONDS);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1048576, 1000000, 2000000", "50000000, 40000000, 50000000", "80000000, 70000000, 80000000"})
+    void theClientFollowsTheFrameLimitOfTheBridge(int limit, int accepted, int rejected) throws Exception {
+        try (ServerFixture fixture = new ServerFixture(Map.of("max.frame.bytes", Integer.toString(limit)))) {
+            ByteBuffer records = ByteBuffer.allocate(rejected);
+            fixture.operations.script(request -> request instanceof Request.Read
+                    ? new Response.Records(0, 0, records.slice(0, accepted))
+                    : FakeOperations.byDefault(request));
+            BridgeClient client = fixture.client(ClientConfig.of(fixture.socket, "test"));
+            new Sent(client, append(0, 0, records.slice(0, accepted))).answer.get(20, TimeUnit.SECONDS);
+            assertThat(new Sent(client, append(0, 1, records)).failure())
+                    .isInstanceOf(BridgeException.class)
+                    .hasMessageEndingWith("at most " + limit + " (max.frame.bytes)");
+            Response.Records read = client.send(
+                            new Request.Read(ServerFixture.partition(0), 0, 1), Response.Records.class)
+                    .get(20, TimeUnit.SECONDS);
+            assertThat(read.records().remaining()).isEqualTo(accepted);
+        }
+    }
+
+    @Test
+    void anEarlierBridgeGetsNoFrameAboveItsDefaultLimit() throws Exception {
+        try (ScriptedServer server = new ScriptedServer();
+                BridgeClient client = BridgeClients.connect(
+                        ClientConfig.of(server.config(Duration.ZERO).socketPath(), "test"))) {
+            SocketChannel channel = server.answerHello(1);
+            client.hello().get(10, TimeUnit.SECONDS);
+            Sent sent = new Sent(client, append(0, 0, ByteBuffer.allocate(40_000_000)));
+            channel.write(
+                    Frames.encode(1, Long.MAX_VALUE, new Response.Refused(ErrorCode.INVALID_REQUEST, 48, "unknown"))
+                            .head());
+            assertThat(sent.failure()).hasMessageContaining("needs a storage bridge of 0.7.0 or later");
         }
     }
 

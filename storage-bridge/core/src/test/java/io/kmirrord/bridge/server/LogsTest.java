@@ -148,6 +148,7 @@ class LogsTest {
                 Request.DescribeHolds.class,
                 Request.DescribeMove.class,
                 Request.DescribeBridge.class,
+                Request.DescribeFrameLimit.class,
                 Request.DescribeCleanerLimits.class,
                 Request.DescribeRpoLimits.class,
                 Request.ProduceTimes.class);
@@ -183,6 +184,7 @@ class LogsTest {
                 new Request.DescribeHolds(List.of()),
                 new Request.DescribeMove(),
                 new Request.DescribeBridge(),
+                new Request.DescribeFrameLimit(),
                 new Request.CheckTruncations(List.of()),
                 new Request.DistrustReplicas(ref, partition.truncatedTo(0), 0, List.of(2), true),
                 new Request.DescribeStop(partition, 0, 0),
