@@ -38,21 +38,30 @@ public record GapConflicts(MirrorSettings settings, long gap) {
         return partitions == 1 && (compacted || (bytes < 0 && (ms < 0 || ms >= UNLIMITED_MS)));
     }
 
+    /**
+     * Returns, sorted, the topics that {@code unmarked.topics} selects by neither cluster's name.
+     *
+     * @throws BadPatternException if that setting has an invalid pattern
+     */
+    public static List<String> notListed(MirrorSettings settings, Collection<String> topics) {
+        TopicPatterns named = TopicPatterns.parse(settings.marks().topics());
+        return topics.stream()
+                .filter(topic -> !named.matches(topic)
+                        && settings.topicNames()
+                                .source(topic)
+                                .filter(named::matches)
+                                .isEmpty())
+                .sorted()
+                .toList();
+    }
+
     /** Returns, sorted, those of the given state logs that would lose the gap although no setting names them. */
     public List<String> undecided(Collection<String> stateLogs) {
         if (gap <= 0 || !settings.marks().stateLogs()) {
             return List.of();
         }
         try {
-            TopicPatterns named = TopicPatterns.parse(settings.marks().topics());
-            return stateLogs.stream()
-                    .filter(topic -> !named.matches(topic)
-                            && settings.topicNames()
-                                    .source(topic)
-                                    .filter(named::matches)
-                                    .isEmpty())
-                    .sorted()
-                    .toList();
+            return notListed(settings, stateLogs);
         } catch (BadPatternException e) {
             // Until the pattern is corrected, daemons give every topic the mark and the gap.
             return List.of();

@@ -5,6 +5,7 @@ import io.kmirrord.daemon.sync.configs.ClusterConfigs;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupList;
+import io.kmirrord.daemon.sync.groups.GroupMember;
 import io.kmirrord.daemon.sync.groups.GroupOffsets;
 import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.daemon.sync.groups.LogRanges;
@@ -14,6 +15,7 @@ import io.kmirrord.statemachine.settings.TopicNames;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -47,11 +49,13 @@ final class PrefixedGroups implements ClusterGroups {
     }
 
     @Override
-    public CompletableFuture<Map<String, Set<TopicPartition>>> assignments(Set<String> groups) {
-        return source.assignments(groups).thenApply(response -> {
-            Map<String, Set<TopicPartition>> assignments = new HashMap<>(response);
-            assignments.replaceAll((group, assigned) -> partitions.local(assigned));
-            return assignments;
+    public CompletableFuture<Map<String, List<GroupMember>>> members(Set<String> groups) {
+        return source.members(groups).thenApply(response -> {
+            Map<String, List<GroupMember>> renamed = new HashMap<>(response);
+            renamed.replaceAll((group, members) -> members.stream()
+                    .map(member -> new GroupMember(member.clientId(), partitions.local(member.assigned())))
+                    .toList());
+            return renamed;
         });
     }
 

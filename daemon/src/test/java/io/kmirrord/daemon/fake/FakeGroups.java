@@ -4,6 +4,7 @@ package io.kmirrord.daemon.fake;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupList;
+import io.kmirrord.daemon.sync.groups.GroupMember;
 import io.kmirrord.daemon.sync.groups.GroupOffsets;
 import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.daemon.sync.groups.LogRange;
@@ -34,7 +35,7 @@ public final class FakeGroups implements ClusterGroups {
     private final Map<TopicPartition, Long> stable = new HashMap<>();
     private final Set<TopicPartition> growing = new HashSet<>();
     private final List<String> problems = new ArrayList<>();
-    private final Map<String, Set<TopicPartition>> assigned = new HashMap<>();
+    private final Map<String, List<GroupMember>> assigned = new HashMap<>();
     private final FakeConfigs configs = new FakeConfigs();
     private final Set<String> configurable = new HashSet<>();
     private final Set<String> joined = new HashSet<>();
@@ -225,12 +226,17 @@ public final class FakeGroups implements ClusterGroups {
     /** Gives a group a member that is assigned a partition. */
     public synchronized void assign(String group, TopicPartition partition) {
         kinds.put(group, GroupList.Kind.ACTIVE);
-        assigned.put(group, Set.of(partition));
+        assigned.put(group, List.of(new GroupMember("consumer-1", Set.of(partition))));
+    }
+
+    /** Sets the members of a group, without changing how it is listed. */
+    public synchronized void member(String group, GroupMember... members) {
+        assigned.put(group, List.of(members));
     }
 
     @Override
-    public synchronized CompletableFuture<Map<String, Set<TopicPartition>>> assignments(Set<String> groups) {
-        Map<String, Set<TopicPartition>> found = new HashMap<>(assigned);
+    public synchronized CompletableFuture<Map<String, List<GroupMember>>> members(Set<String> groups) {
+        Map<String, List<GroupMember>> found = new HashMap<>(assigned);
         found.keySet().retainAll(groups);
         return CompletableFuture.completedFuture(found);
     }

@@ -316,12 +316,12 @@ public final class AdminGroups implements ClusterGroups {
     }
 
     @Override
-    public CompletableFuture<Map<String, Set<TopicPartition>>> assignments(Set<String> groups) {
+    public CompletableFuture<Map<String, List<GroupMember>>> members(Set<String> groups) {
         // A share group has a start offset in every partition that it reads.
         if (groups.isEmpty() || type == GroupType.SHARE) {
             return CompletableFuture.completedFuture(Map.of());
         }
-        Map<String, Set<TopicPartition>> assigned = new HashMap<>();
+        Map<String, List<GroupMember>> members = new HashMap<>();
         List<Throwable> failures = new ArrayList<>();
         return admin.get()
                 .thenApply(made -> AnswerLimit.inParts(
@@ -330,11 +330,13 @@ public final class AdminGroups implements ClusterGroups {
                         groups,
                         group -> Answers.future(Objects.requireNonNull(
                                 requested.getOrDefault(group, Map.of()).get(group))),
-                        (group, description) -> assigned.put(
+                        (group, description) -> members.put(
                                 group,
                                 description.members().stream()
-                                        .flatMap(member -> member.assignment().topicPartitions().stream())
-                                        .collect(Collectors.toSet())),
+                                        .map(member -> new GroupMember(
+                                                member.clientId(),
+                                                member.assignment().topicPartitions()))
+                                        .toList()),
                         (group, problem) -> failures.add(problem)))
                 .thenApply(nothing -> {
                     for (Throwable problem : failures) {
@@ -342,7 +344,7 @@ public final class AdminGroups implements ClusterGroups {
                             throw new CompletionException(problem);
                         }
                     }
-                    return assigned;
+                    return members;
                 });
     }
 

@@ -3,9 +3,11 @@ package io.kmirrord.daemon.sync.groups;
 
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /** Reads the consumer groups of a cluster, and the start and end offsets of its logs. Thread-safe; does not block. */
@@ -24,10 +26,21 @@ public interface ClusterGroups {
     CompletableFuture<OffsetsLog> offsetsLog();
 
     /**
-     * Requests the partition assignments of the members of consumer groups. Groups that are not consumer groups, such as those of Kafka
+     * Requests the members of consumer groups. Groups that are not consumer groups, such as those of Kafka
      * Connect, and groups that our principal may not describe are left out.
      */
-    CompletableFuture<Map<String, Set<TopicPartition>>> assignments(Set<String> groups);
+    CompletableFuture<Map<String, List<GroupMember>>> members(Set<String> groups);
+
+    /** Requests the partitions that are assigned to the {@link #members} of each group. */
+    default CompletableFuture<Map<String, Set<TopicPartition>>> assignments(Set<String> groups) {
+        return members(groups)
+                .thenApply(found -> found.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey,
+                                group -> group.getValue().stream()
+                                        .flatMap(member -> member.assigned().stream())
+                                        .collect(Collectors.toSet()))));
+    }
 
     /** Requests the names of the topics that our principal may describe, as the cluster's own clients see them: no prefix is applied. */
     CompletableFuture<Set<String>> topics();
