@@ -16,6 +16,7 @@ import io.kmirrord.daemon.coordinator.heartbeat.HoldWatch;
 import io.kmirrord.daemon.coordinator.job.AdminDestination;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.coordinator.job.LeaderTransactions;
+import io.kmirrord.daemon.coordinator.job.ReplicaConfigs;
 import io.kmirrord.daemon.coordinator.watch.DiskWatch;
 import io.kmirrord.daemon.monitoring.metrics.DaemonSnapshot;
 import io.kmirrord.daemon.partition.Engine;
@@ -122,9 +123,12 @@ final class Coordination implements AutoCloseable {
         probes = StateClients.plainWriter(impatient, topic);
         admin = RoutedClients.admin(config.destination().client());
         drain = new ProducerIdDrain(config.destination().client());
-        destination = new AdminDestination(
-                admin, drain, new LeaderTransactions(admin, config.destination().client()));
         stateTopic = config.destination().stateTopic();
+        destination = new AdminDestination(
+                admin,
+                drain,
+                new LeaderTransactions(admin, config.destination().client()),
+                new ReplicaConfigs(admin, config.destination().client(), stateTopic));
         Supplier<CompletableFuture<Admin>> shared = () -> CompletableFuture.completedFuture(admin);
         configs = new DestinationConfigs(new AdminConfigs(shared), stateTopic);
         ClusterGroups groups = new AdminGroups(GroupType.CONSUMER, shared);

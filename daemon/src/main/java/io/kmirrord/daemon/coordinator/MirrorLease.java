@@ -105,7 +105,8 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         questions = new TaskThread("kmirrord-questions-" + mirror, "mirror " + mirror);
         drift = new TaskThread("kmirrord-drift-" + mirror, "mirror " + mirror);
         precautions = new TaskThread("kmirrord-readiness-" + mirror, "mirror " + mirror);
-        readiness = new ReadinessJob(calls);
+        ConfigSync configs = configSync(calls);
+        readiness = new ReadinessJob(calls, configs.replicaDrift());
         groups = new GroupSync(new GroupSync.Parts(
                 state,
                 () -> source.admin().groups(),
@@ -122,7 +123,6 @@ final class MirrorLease implements Coordinator, AutoCloseable {
                 parts.configs(),
                 parts.commits().apply(GroupType.SHARE, mirror),
                 GroupType.SHARE));
-        ConfigSync configs = configSync(calls);
         acls = new AclSync(
                 state, () -> source.admin().acls(), parts.acls(), Set.of(parts.stateTopic(), parts.progressTopic()));
         rounds = Map.of(
@@ -181,6 +181,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
                 calls.source()::formerMirrors,
                 calls.parts().configs(),
                 calls.parts().destination()::topicIds,
+                calls.parts().destination()::replicaConfigs,
                 new RepairedTopics(calls)::complete);
     }
 

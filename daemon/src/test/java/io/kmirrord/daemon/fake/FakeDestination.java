@@ -4,6 +4,7 @@ package io.kmirrord.daemon.fake;
 import io.kmirrord.daemon.controller.DrainReport;
 import io.kmirrord.daemon.controller.Undrained;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.daemon.sync.configs.ReplicaViews;
 import io.kmirrord.protocol.Endpoint;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ public final class FakeDestination implements DestinationAccess {
     private Set<Integer> silent = Set.of();
     private final Map<String, String> brokerConfigs = new HashMap<>();
     private final Set<String> transactional = new HashSet<>();
+    private final Map<String, ReplicaViews> replicaViews = new HashMap<>();
     private int defaultReplicas = 1;
     private Consumer<Topic> deleted = topic -> {};
     private Runnable beforeDescribe = () -> {};
@@ -52,6 +54,18 @@ public final class FakeDestination implements DestinationAccess {
             all.add(new Partition(number, 1, List.of(1, 2, 3), List.of(1, 2, 3)));
         }
         topics.put(name, new Topic(name, id, all));
+    }
+
+    /** Sets the configs that the brokers of a topic report. */
+    public synchronized void replicaViews(String topic, ReplicaViews views) {
+        replicaViews.put(topic, views);
+    }
+
+    @Override
+    public synchronized CompletableFuture<Map<String, ReplicaViews>> replicaConfigs(Set<String> names) {
+        Map<String, ReplicaViews> found = new HashMap<>(replicaViews);
+        found.keySet().retainAll(names);
+        return CompletableFuture.completedFuture(found);
     }
 
     public synchronized void topic(Topic topic) {

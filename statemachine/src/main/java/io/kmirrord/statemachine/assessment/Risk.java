@@ -118,6 +118,10 @@ public enum Risk {
             Status.OPEN,
             "the mirror has too many topics for one switchover",
             "plan several steps with --topics, and dismiss this item"),
+    BROKERS_DISAGREE(
+            Status.OPEN,
+            "some brokers apply configs to these topics that delete records or break clients",
+            "set the expected values on the topics; `mirrorctl diff MIRROR --only configs` shows the causes"),
     NO_DRILL(
             Status.OPEN,
             "no drill is recorded, so the applications are untested on this cluster",

@@ -15,6 +15,7 @@ public enum Precaution {
     SOURCE(Capability.REHEARSAL),
     REHEARSAL(Capability.REHEARSAL),
     TOPICS(Capability.FORGOTTEN_TOPICS_ITEM),
+    CONFIGS(Capability.READINESS),
     TRANSACTIONS(Capability.READINESS),
     ORDER(Capability.READINESS),
     ACLS(Capability.READINESS),
@@ -51,7 +52,7 @@ public enum Precaution {
 
     /** Returns whether a mirror can be ready despite this item. */
     public boolean isDismissible() {
-        return this != SOURCE && this != REHEARSAL;
+        return this != SOURCE && this != REHEARSAL && this != CONFIGS;
     }
 
     /** Returns the items that the coordinator evaluates. The others come from the assessment and from every daemon. */

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.coordinator.job;
 
 import io.kmirrord.daemon.controller.DrainReport;
 import io.kmirrord.daemon.controller.ProducerIdDrain;
+import io.kmirrord.daemon.sync.configs.ReplicaViews;
 import io.kmirrord.protocol.Endpoint;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.Problems;
@@ -42,7 +43,8 @@ import org.apache.kafka.common.config.ConfigResource;
  * Implements {@link DestinationAccess} with an Admin client and a producer id drain, which the caller owns. Thread-safe; futures complete
  * on their threads.
  */
-public record AdminDestination(Admin admin, ProducerIdDrain drain, LeaderTransactions transactions)
+public record AdminDestination(
+        Admin admin, ProducerIdDrain drain, LeaderTransactions transactions, ReplicaConfigs replicas)
         implements DestinationAccess {
     /** The longest wait for a partition without a leader. */
     private static final int OFFSETS_MS = 10_000;
@@ -196,6 +198,17 @@ public record AdminDestination(Admin admin, ProducerIdDrain drain, LeaderTransac
                 .thenApply(configs -> Integer.valueOf(Objects.requireNonNull(configs.get(resource))
                         .get("default.replication.factor")
                         .value()));
+    }
+
+    @Override
+    public CompletableFuture<Map<String, ReplicaViews>> replicaConfigs(Set<String> names) {
+        return describe(names)
+                .thenCompose(described -> replicas.read(described.topics().values())
+                        .thenApply(read -> {
+                            Map<String, ReplicaViews> all = new HashMap<>(read);
+                            described.unreadable().keySet().forEach(name -> all.put(name, ReplicaViews.UNREAD));
+                            return all;
+                        }));
     }
 
     @Override

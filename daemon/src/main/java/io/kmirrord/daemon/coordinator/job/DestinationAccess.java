@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.coordinator.job;
 
 import io.kmirrord.daemon.controller.DrainReport;
+import io.kmirrord.daemon.sync.configs.ReplicaViews;
 import io.kmirrord.protocol.Endpoint;
 import java.time.Duration;
 import java.util.HashMap;
@@ -45,6 +46,9 @@ public interface DestinationAccess {
 
     /** Requests the configs of a running broker. A value that Kafka hides, such as those of plugins, is empty. */
     CompletableFuture<Map<String, String>> brokerConfigs(int broker);
+
+    /** Requests the configs of topics from every running broker that has a replica. A topic that does not exist is omitted. */
+    CompletableFuture<Map<String, ReplicaViews>> replicaConfigs(Set<String> names);
 
     /**
      * Requests whether partitions have a transactional producer that has not expired. One that does not respond is left out, and a missing

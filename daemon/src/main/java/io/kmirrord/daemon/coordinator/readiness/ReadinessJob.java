@@ -3,6 +3,7 @@ package io.kmirrord.daemon.coordinator.readiness;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.daemon.sync.configs.ReplicaDrift;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.codec.ReadinessCodec;
@@ -38,14 +39,16 @@ public final class ReadinessJob {
     private static final Duration LIMIT = Duration.ofSeconds(25);
 
     private final MirrorCalls calls;
+    private final ReplicaDrift replicas;
     private final Set<String> transactional = ConcurrentHashMap.newKeySet();
     private ReadinessFacts evaluated = ReadinessFacts.NONE;
     private long evaluatedNanos;
     private long pauseNanos;
     private volatile ReadinessSummary summary = ReadinessSummary.NONE;
 
-    public ReadinessJob(MirrorCalls calls) {
+    public ReadinessJob(MirrorCalls calls, ReplicaDrift replicas) {
         this.calls = calls;
+        this.replicas = replicas;
     }
 
     /** Returns the last result. Thread-safe; does not block. */
@@ -134,6 +137,7 @@ public final class ReadinessJob {
         return switch (item) {
             case HEALTH, SOURCE, REHEARSAL -> throw new IllegalArgumentException("mirrorctl evaluates " + item.word());
             case TOPICS -> new ForgottenTopics(reads).item();
+            case CONFIGS -> new ConfigRules(reads, replicas).configs();
             case TRANSACTIONS -> new ConsistencyRules(reads, transactional).transactions();
             case ORDER -> new ConsistencyRules(reads, transactional).order();
             case ACLS -> new AclRules(reads).acls();

@@ -13,6 +13,7 @@ import io.kmirrord.daemon.sync.acls.AclRound;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.ConfigRefusal;
 import io.kmirrord.daemon.sync.configs.ConfigSituation;
+import io.kmirrord.daemon.sync.configs.ReplicaViews;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.daemon.sync.diff.AclComparison;
 import io.kmirrord.daemon.sync.diff.ConfigComparison;
@@ -21,6 +22,7 @@ import io.kmirrord.daemon.sync.diff.GroupReading;
 import io.kmirrord.daemon.sync.diff.Part;
 import io.kmirrord.daemon.sync.diff.QuotaComparison;
 import io.kmirrord.daemon.sync.diff.Reading;
+import io.kmirrord.daemon.sync.diff.ReplicaComparison;
 import io.kmirrord.daemon.sync.diff.TopicComparison;
 import io.kmirrord.daemon.sync.diff.UnreadTexts;
 import io.kmirrord.daemon.sync.diff.UserComparison;
@@ -33,6 +35,7 @@ import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.diff.Unread;
 import io.kmirrord.statemachine.settings.ExcludedUsers;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.settings.NameList;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -143,14 +146,21 @@ record DiffReads(
                 Subject.CONFIGS,
                 there(source -> await(() -> source.configs().read(names))),
                 Reading.of(() -> await(() -> calls.parts().configs().read(names)), limit),
-                (there, here) -> configs(settings, names, there, here));
+                (there, here) -> Reading.of(
+                                () -> await(() -> calls.parts().destination().replicaConfigs(names)), limit)
+                        .compared(
+                                Subject.CONFIGS,
+                                Side.DESTINATION,
+                                replicas -> configs(settings, names, there, here, replicas)));
     }
 
     private Part configs(
             MirrorSettings settings,
             Set<String> names,
             Map<String, ConfigAnswer> there,
-            Map<String, ConfigAnswer> here) {
+            Map<String, ConfigAnswer> here,
+            Map<String, ReplicaViews> replicas) {
+        Set<String> incomplete = new TreeSet<>();
         List<Difference> differences = new ArrayList<>();
         List<ConfigSituation> compared = new ArrayList<>();
         Set<String> followed = facts.followed();
@@ -169,12 +179,25 @@ record DiffReads(
                         Map.of(),
                         calls.nowMs());
                 compared.add(now);
-                differences.addAll(ConfigComparison.of(now, followed.contains(name), facts.configNotes()));
+                List<Difference> found = ConfigComparison.of(now, followed.contains(name), facts.configNotes());
+                ReplicaViews views = replicas.get(name);
+                differences.addAll(views == null ? found : ReplicaComparison.with(found, now, views));
+                if (views != null && !views.complete()) {
+                    incomplete.add(name);
+                }
             }
         }
         differences.addAll(ConfigComparison.inherited(compared));
         List<Unread> unread = new ArrayList<>(denied(Side.SOURCE, there));
         unread.addAll(denied(Side.DESTINATION, here));
+        if (!incomplete.isEmpty()) {
+            unread.add(new Unread(
+                    Subject.CONFIGS,
+                    Side.DESTINATION,
+                    "a broker with a replica did not report those of "
+                            + NameList.of(incomplete).stored(),
+                    "check the destination's brokers, then retry"));
+        }
         return new Part(differences, unread);
     }
 

@@ -125,6 +125,9 @@ record TopicReplacement(MirrorCalls calls) {
             Set<String> taken = new TreeSet<>(others(failed.keySet(), requests).keySet());
             taken.removeAll(kept.keySet());
             if (taken.isEmpty() || attempt == ATTEMPTS) {
+                // The client's topic would inherit our limit at a broker's restart
+                // (hazards.md#configs-of-a-deleted-topic).
+                allowWrites(taken.isEmpty() ? Map.of() : rejectWrites(taken, new HashMap<>()));
                 taken.forEach(name -> kept.put(
                         name, kept(name, "a client recreated it " + ATTEMPTS + " times; retry, or stop that client")));
                 failed.keySet().removeAll(kept.keySet());

@@ -45,6 +45,8 @@ public final class ConfigSync {
     private final Function<Map<String, UUID>, Map<String, FormerMirror>> formerMirrors;
     private final UnaryOperator<Set<String>> complete;
     private final DriftWatch drift;
+    private final ReplicaDrift replicaDrift;
+    private final LeftoverRepair leftovers;
     private final Rounds rounds;
     private final ConfigWrites writes;
     private final ReportWriter reports;
@@ -53,6 +55,7 @@ public final class ConfigSync {
      * @param source supplies the mirror's current source; may block
      * @param formerMirrors reads which of some topics the source has mirrored from this cluster; blocks
      * @param topicIds requests topic ids from the destination; nonexistent topics are omitted
+     * @param replicas reads topics from every broker that has a replica
      * @param complete selects the topics that have all older records that their source retains; blocks
      */
     public ConfigSync(
@@ -61,13 +64,16 @@ public final class ConfigSync {
             Function<Map<String, UUID>, Map<String, FormerMirror>> formerMirrors,
             ClusterConfigs destination,
             Function<Set<String>, CompletableFuture<Map<String, UUID>>> topicIds,
+            Function<Set<String>, CompletableFuture<Map<String, ReplicaViews>>> replicas,
             UnaryOperator<Set<String>> complete) {
         this.state = state;
         this.source = source;
         this.formerMirrors = formerMirrors;
         this.complete = complete;
-        this.drift = new DriftWatch(state, destination);
+        this.replicaDrift = new ReplicaDrift(state);
+        this.drift = new DriftWatch(state, destination, replicaDrift);
         this.writes = new ConfigWrites(state, destination, drift, topicIds);
+        this.leftovers = new LeftoverRepair(state, destination, replicas, replicaDrift, writes);
         this.reports = new ReportWriter(state, SUBJECT);
         this.rounds = new Rounds("mirror " + state.mirror() + ": topic configs", this::round, reports::failed);
     }
@@ -81,11 +87,19 @@ public final class ConfigSync {
         return drift;
     }
 
+    /** Returns the check of every broker, whose results the watch reports and the rounds repair. */
+    public ReplicaDrift replicaDrift() {
+        return replicaDrift;
+    }
+
     private List<Skipped> round() {
         ConfigFacts facts = writes.facts();
         MirrorSettings settings = facts.settings();
         // The watch records every config that this round may revert.
         DriftWatch.Checked checked = drift.check();
+        if (settings != null && leftovers.run(checked, settings.configs())) {
+            checked = drift.check();
+        }
         ConfigRound done = settings == null
                         || (facts.topics().isEmpty() && facts.elsewhere().isEmpty())
                 ? new ConfigRound(facts, Map.of(), Map.of(), List.of())

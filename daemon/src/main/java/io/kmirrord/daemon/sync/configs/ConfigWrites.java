@@ -116,7 +116,7 @@ final class ConfigWrites {
     }
 
     /** A topic that was stopped since the check belongs to its clients, and a recreated topic does not belong to the mirror. */
-    private void removeOthers(ConfigFacts before, Map<String, ConfigChange> changes) {
+    void removeOthers(ConfigFacts before, Map<String, ConfigChange> changes) {
         Map<String, UUID> ids = await(() -> topicIds.apply(Set.copyOf(changes.keySet())));
         ConfigFacts now = facts();
         changes.keySet().removeIf(topic -> {

@@ -32,20 +32,22 @@ public record DestinationConfigs(ClusterConfigs cluster, String plainTopic) impl
 
     private static Map<String, ConfigAnswer> completed(
             Map<String, ConfigAnswer> answers, @Nullable ConfigAnswer plain) {
-        if (plain == null || plain.configs() == null) {
-            return answers;
-        }
-        String value = plain.configs().inherited().getOrDefault(KEY, "");
+        TopicConfigs defaults = ConfigRound.configs(plain);
         Map<String, ConfigAnswer> completed = new HashMap<>(answers);
         answers.forEach((topic, answer) -> {
-            TopicConfigs configs = answer.configs();
-            if (configs != null && lacksDefault(answer)) {
-                Map<String, String> inherited = new HashMap<>(configs.inherited());
-                inherited.put(KEY, value);
-                completed.put(topic, new ConfigAnswer(new TopicConfigs(configs.own(), inherited), null));
+            if (defaults != null && answer.configs() != null) {
+                completed.put(topic, new ConfigAnswer(completed(answer.configs(), defaults), null));
             }
         });
         return completed;
+    }
+
+    /** Returns a topic's configs with the default that the plain topic shows, if they lack it. */
+    public static TopicConfigs completed(TopicConfigs configs, TopicConfigs plain) {
+        Map<String, String> inherited = new HashMap<>(configs.inherited());
+        return inherited.replace(KEY, "", plain.inherited().getOrDefault(KEY, ""))
+                ? new TopicConfigs(configs.own(), inherited)
+                : configs;
     }
 
     @Override

@@ -37,10 +37,7 @@ record DriftNotes(String mirror, String topic) {
 
     private String text(Harm harm, RecordValue.ConfigSync memory) {
 
-        String value = harm.expected().contains(",") || harm.expected().isEmpty()
-                ? "[" + harm.expected() + "]"
-                : harm.expected();
-        String repair = "`kafka-configs.sh --alter --topic " + topic + " --add-config " + harm.key() + "=" + value
+        String repair = "`kafka-configs.sh --alter --topic " + topic + " --add-config " + harm.repair()
                 + "` on the destination";
         String cause = memory.shrinks().containsKey(harm.key())
                 ? ". The source's change is delayed: revert it on the source, or apply it with "

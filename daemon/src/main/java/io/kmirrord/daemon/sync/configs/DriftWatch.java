@@ -48,6 +48,7 @@ public final class DriftWatch {
 
     private final MirrorState state;
     private final ClusterConfigs destination;
+    private final ReplicaDrift replicas;
     private Set<String> awaitingSync = Set.of();
     /** By topic and key, values that the sync is replacing. */
     private final Map<String, Map<String, String>> replaced = new HashMap<>();
@@ -59,7 +60,8 @@ public final class DriftWatch {
     /** The result of a check, and the configs that it read. */
     record Checked(ConfigFacts facts, Map<String, ConfigAnswer> here, List<Skipped> items, long atMs) {}
 
-    DriftWatch(MirrorState state, ClusterConfigs destination) {
+    DriftWatch(MirrorState state, ClusterConfigs destination, ReplicaDrift replicas) {
+        this.replicas = replicas;
         this.state = state;
         this.destination = destination;
     }
@@ -135,7 +137,7 @@ public final class DriftWatch {
             List<Removal> removals = topic.removals();
             List<Harm> harms = new ArrayList<>();
             if (configs != null && topic.adoption() == null) {
-                TopicDrift drift = judge(name, configs, memory, settings.configs());
+                TopicDrift drift = judge(name, replicas.worst(name, topic, configs), memory, settings.configs());
                 removals = drift.removals(removals, state.nowMs());
                 removals.removeIf(topic::isDisproved);
                 drifts.put(name, new ConfigDrift(memory.drift().expected(), removals));

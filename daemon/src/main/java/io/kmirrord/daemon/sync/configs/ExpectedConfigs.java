@@ -48,6 +48,11 @@ public record ExpectedConfigs(Map<String, String> values) {
         public SyncReason reason() {
             return effect == Effect.BREAKS_CLIENTS ? SyncReason.BREAKS_CLIENTS : SyncReason.RETAINS_LESS;
         }
+
+        /** Returns the expected config in the syntax of {@code kafka-configs.sh --add-config}. */
+        public String repair() {
+            return key + "=" + (expected.contains(",") || expected.isEmpty() ? "[" + expected + "]" : expected);
+        }
     }
 
     public ExpectedConfigs {

@@ -10,6 +10,7 @@ import io.kmirrord.daemon.coordinator.job.SourceSite;
 import io.kmirrord.daemon.fake.FakeAcls;
 import io.kmirrord.daemon.fake.FakeAdmin;
 import io.kmirrord.daemon.sync.acls.AclRefusal;
+import io.kmirrord.daemon.sync.configs.ReplicaDrift;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupList;
 import io.kmirrord.statemachine.Desired;
@@ -50,7 +51,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ReadinessJobTest {
     private final CoordinatorFixture site = new CoordinatorFixture();
     private final FakeAdmin source = site.source.admin();
-    private final ReadinessJob job = new ReadinessJob(site.calls());
+    private final ReadinessJob job =
+            new ReadinessJob(site.calls(), new ReplicaDrift(site.calls().state()));
     private final Map<String, String> config = new HashMap<>();
     private Map<String, String> details = Map.of();
 

@@ -54,6 +54,7 @@ final class ConfigSyncTest {
                     found.keySet().retainAll(topics);
                     return CompletableFuture.completedFuture(found);
                 },
+                topics -> CompletableFuture.completedFuture(Map.of()),
                 topics -> topics);
     }
 

@@ -73,6 +73,7 @@ final class DriftWatchTest {
                 ids -> Map.of(),
                 here,
                 topics -> CompletableFuture.completedFuture(Map.of("t", ID)),
+                topics -> CompletableFuture.completedFuture(Map.of()),
                 topics -> complete);
     }
 

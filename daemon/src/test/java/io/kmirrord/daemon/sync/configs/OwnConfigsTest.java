@@ -109,6 +109,7 @@ final class OwnConfigsTest {
                             this::former,
                             configs,
                             topics -> CompletableFuture.completedFuture(Map.of("t", ID)),
+                            topics -> CompletableFuture.completedFuture(Map.of()),
                             topics -> topics)
                     .rounds().now().stream().map(Skipped::reason).toList();
         }

@@ -12,12 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.controller.ClusterControlManager;
 import org.apache.kafka.controller.ConfigurationControlManager;
@@ -120,9 +122,12 @@ public final class ControllerMembers {
     /** Returns the records and the response that unmodified Kafka would produce; changes nothing. */
     public CreatedTopics createTopics(
             QuorumController controller, ControllerRequestContext context, CreateTopicsRequestData request) {
+        // The response lists the configs of the topics that the caller may describe.
+        Set<String> describable = Set.copyOf(
+                request.topics().valuesList().stream().map(CreatableTopic::name).toList());
         Object[] arguments = createTopics.getParameterCount() == 3
-                ? new Object[] {context, request, java.util.Set.of()}
-                : new Object[] {context, request, java.util.Set.of(), true};
+                ? new Object[] {context, request, describable}
+                : new Object[] {context, request, describable, true};
         Object result = call(createTopics, get(replication, controller), arguments);
         @SuppressWarnings("unchecked") // the type that ControllerResult declares
         List<ApiMessageAndVersion> written = (List<ApiMessageAndVersion>) call(records, result);

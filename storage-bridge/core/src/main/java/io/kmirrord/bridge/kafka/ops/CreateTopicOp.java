@@ -12,13 +12,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicCollection;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfigCollection;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicConfigs;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.apache.kafka.common.message.RequestHeaderData;
+import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.common.metadata.PartitionRecord;
 import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.protocol.Errors;
@@ -99,7 +102,27 @@ final class CreateTopicOp {
         }
         records.addAll(KnownReplicaRecords.created(id, partitions));
         UsedEpochs.record(members, controller, request.topicId(), firstEpoch, records);
+        records.addAll(unsetConfigs(created, request));
         return records;
+    }
+
+    /**
+     * Returns a deletion of each config that the topic does not set. Without them, a restarted broker applies the configs of a deleted
+     * topic of the same name (hazards.md#configs-of-a-deleted-topic). Kafka's own API writes no record for a config that is not set.
+     */
+    private static List<ApiMessageAndVersion> unsetConfigs(
+            ControllerMembers.CreatedTopics created, Request.CreateTopic request) {
+        return created.response().topics().find(request.name()).configs().stream()
+                .map(CreatableTopicConfigs::name)
+                .filter(key -> !request.configs().containsKey(key))
+                .map(key -> new ApiMessageAndVersion(
+                        new ConfigRecord()
+                                .setResourceType(ConfigResource.Type.TOPIC.id())
+                                .setResourceName(request.name())
+                                .setName(key)
+                                .setValue(null),
+                        FenceRecords.RECORD_VERSION))
+                .toList();
     }
 
     /**

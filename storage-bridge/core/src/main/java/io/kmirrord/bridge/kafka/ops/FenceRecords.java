@@ -18,7 +18,7 @@ final class FenceRecords {
     static final ConfigResource RESOURCE = new ConfigResource(ConfigResource.Type.BROKER, Fence.RESOURCE_NAME);
 
     /** The only one that ConfigRecord has, up to metadata version 4.4. */
-    private static final short RECORD_VERSION = 0;
+    static final short RECORD_VERSION = 0;
 
     /** Kafka's own API rejects values above 32,767 characters. */
     private static final int MAX_TEXT = 30_000;
