@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whether a daemon counts as running does not depend on the clock of mirrorctl's host. */
+/** The liveness of a daemon does not depend on the clock of mirrorctl's host. */
 final class HeartbeatsTest {
     private static final long NOW_MS = FakeCluster.NOW_MS;
 

@@ -128,7 +128,7 @@ final class ReadinessIT {
                         () -> console("mirrorctl --cluster east check west").out(),
                         report -> report.contains("quotas:")));
         soon().untilAsserted(() -> assertThat(run("mirrorctl --cluster east check west --strict"))
-                .contains("ok: 7 topics, 1 broker", "Ready for a disaster: 18 ready"));
+                .contains("ok: 7 topics, 1 broker", "Ready for a disaster: 19 ready"));
         soon().untilAsserted(() ->
                 assertThat(run("mirrorctl --cluster east describe west")).doesNotContain("Not ready for a disaster"));
         assertThat(openItems()).isZero();

@@ -54,7 +54,7 @@ public final class FetchSpeed {
         long bytes = (long) (Double.parseDouble(arguments.length == 0 ? "4" : arguments[0]) * (1 << 30));
         Path dir = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "speed");
         SecuredListeners listeners = new SecuredListeners(CertificateAuthority.create(dir));
-        // The launcher's brokers use only the C1 compiler, which has no AES intrinsics.
+        // The launcher's brokers use only the first JIT compiler, which has no AES intrinsics.
         try (KafkaCluster cluster = listeners
                 .addTo(KafkaCluster.builder()
                         .jvmOption("-XX:TieredStopAtLevel=4")

@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record Finding(FindingCode code, String reason, int count, List<String> scope, long ageMs) {
 
-    /** What the names in {@link #scope} are, which decides how {@link Causes} assigns them to topics. */
+    /** The kind of the names in {@link #scope}, which decides how {@link Causes} assigns them to topics. */
     enum Scope {
         PARTITIONS,
         TOPICS,

@@ -23,7 +23,7 @@ public record Setting<T>(
         Form form,
         Optional<Since> since,
         Function<SettingsReader, T> reading) {
-    /** How a value is written. */
+    /** The syntax of a value. */
     public enum Form {
         TEXT,
         /** Case-insensitive, and stored in lower case. */
