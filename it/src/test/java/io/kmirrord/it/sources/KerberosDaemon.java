@@ -2,6 +2,7 @@
 package io.kmirrord.it.sources;
 
 import io.kmirrord.daemon.Main;
+import io.kmirrord.testkit.security.KerberosRealm;
 import java.nio.file.Path;
 
 /** Runs a daemon that finds its KDC in {@value #CONFIG} in the directory of the test class, not in {@code /etc}. */

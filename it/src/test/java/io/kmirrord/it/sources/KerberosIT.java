@@ -13,6 +13,7 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.security.CertificateAuthority;
+import io.kmirrord.testkit.security.KerberosRealm;
 import io.kmirrord.testkit.security.SecuredListeners;
 import io.kmirrord.testkit.security.SecuredListeners.Listener;
 import java.net.InetAddress;
@@ -50,9 +51,7 @@ class KerberosIT {
         realm = CLUSTERS.manage(new KerberosRealm(
                 Files.createDirectories(CLUSTERS.dir().resolve("kdc")),
                 CLUSTERS.dir().resolve(KerberosDaemon.CONFIG)));
-        String login = "com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true storeKey=true"
-                + " doNotPrompt=true keyTab=\"" + realm.keytab(SERVICE, "broker.keytab") + "\" principal=\"" + SERVICE
-                + "@" + KerberosRealm.NAME + "\";";
+        String login = realm.login(SERVICE);
         source = CLUSTERS.start(
                 "source",
                 listeners

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.kmirrord.it.sources;
+package io.kmirrord.testkit.security;
 
 import io.kmirrord.testkit.process.FreePorts;
 import java.io.IOException;
@@ -11,12 +11,12 @@ import java.util.Random;
 import org.apache.kerby.kerberos.kerb.KrbException;
 import org.apache.kerby.kerberos.kerb.server.SimpleKdcServer;
 
-/** A Kerberos realm with its key distribution centre (KDC), in this process and on loopback. Not thread-safe. */
-final class KerberosRealm implements AutoCloseable {
-    static final String NAME = "EXAMPLE.COM";
+/** A Kerberos realm with its key distribution centre (KDC), in this process and on loopback. The test needs kerb-simplekdc. Not thread-safe. */
+public final class KerberosRealm implements AutoCloseable {
+    public static final String NAME = "EXAMPLE.COM";
 
     /** Java's system property for the file with realms and KDCs. */
-    static final String CONFIG_PROPERTY = "java.security.krb5.conf";
+    public static final String CONFIG_PROPERTY = "java.security.krb5.conf";
 
     private static final String ADDRESS = "127.0.0.1";
     private static final int NOBODY = 1;
@@ -32,7 +32,7 @@ final class KerberosRealm implements AutoCloseable {
      * @param dir the directory for its files, which must exist
      * @param config the file to write for the processes that use the realm
      */
-    KerberosRealm(Path dir, Path config) {
+    public KerberosRealm(Path dir, Path config) {
         this.dir = dir;
         this.config = config;
         try {
@@ -52,7 +52,7 @@ final class KerberosRealm implements AutoCloseable {
     }
 
     /** Points the processes that use the realm to the KDC, or to a port without a listener. */
-    void reachable(boolean kdc) {
+    public void reachable(boolean kdc) {
         try {
             Files.writeString(config, """
                 [libdefaults]
@@ -72,7 +72,7 @@ final class KerberosRealm implements AutoCloseable {
     }
 
     /** Returns the file with the address of the KDC. */
-    Path config() {
+    public Path config() {
         return config;
     }
 
@@ -82,7 +82,7 @@ final class KerberosRealm implements AutoCloseable {
      * @param principal the name without the realm; the principal is created if it does not exist
      * @param name the name of the file, which must not exist
      */
-    Path keytab(String principal, String name) {
+    public Path keytab(String principal, String name) {
         Path keytab = dir.resolve(name);
         try {
             if (kdc.getKadmin().getPrincipal(principal + "@" + NAME) == null) {
@@ -97,6 +97,13 @@ final class KerberosRealm implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns the {@code sasl.jaas.config} of a principal, named without the realm, with a new keytab. */
+    public String login(String principal) {
+        return "com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true storeKey=true doNotPrompt=true keyTab=\""
+                + keytab(principal, principal.replace('/', '-') + ".keytab") + "\" principal=\"" + principal + "@"
+                + NAME + "\";";
     }
 
     @Override
