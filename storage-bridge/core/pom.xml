@@ -21,7 +21,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
-      <version>${kafka.line44.version}</version>
+      <version>${kafka.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -3,6 +3,7 @@ package io.kmirrord.deploy;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kmirrord.testkit.cluster.Versions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -38,7 +39,7 @@ final class Images {
 
     /** The base of our Kafka image, or the stand-in that .ci/engine names. */
     static DockerImageName stockKafka() {
-        return DockerImageName.parse(System.getenv().getOrDefault("KAFKA_IMAGE", "apache/kafka:4.4.0"))
+        return DockerImageName.parse(System.getenv().getOrDefault("KAFKA_IMAGE", "apache/kafka:" + Versions.DEFAULT))
                 .asCompatibleSubstituteFor("apache/kafka");
     }
 

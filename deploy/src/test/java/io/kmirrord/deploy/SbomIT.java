@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kmirrord.testkit.cluster.Versions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +77,11 @@ final class SbomIT {
         Path root = Packages.unpackTar("kmirrord-bridge", folder);
         JsonNode sbom = read(root.resolve("kmirrord-bridge.cdx.json"));
         assertThat(sbom.path("components").findValuesAsText("name"))
-                .contains("byte-buddy", "kmirrord-bridge-core", "kmirrord-bridge-client", "kmirrord-bridge-line-4.4")
+                .contains(
+                        "byte-buddy",
+                        "kmirrord-bridge-core",
+                        "kmirrord-bridge-client",
+                        "kmirrord-bridge-line-" + Versions.DEFAULT.line())
                 .allMatch(name -> name.equals("byte-buddy") || name.startsWith("kmirrord-bridge-"));
     }
 

@@ -9,6 +9,7 @@ import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Site;
 import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.security.CertificateAuthority;
 import io.kmirrord.testkit.security.SecuredListeners;
@@ -31,11 +32,11 @@ final class RpoPrincipalIT {
         SecuredListeners listeners =
                 new SecuredListeners(CertificateAuthority.create(CLUSTERS.dir().resolve("certificates")));
         KafkaCluster west = CLUSTERS.manage(Site.start(
-                        CLUSTERS, "west", listeners.addTo(KafkaCluster.builder().version("4.2.1"))))
+                        CLUSTERS, "west", listeners.addTo(KafkaCluster.builder().version(Versions.of("4.2")))))
                 .cluster();
         listeners.addUser(west);
         Site east = CLUSTERS.manage(
-                Site.start(CLUSTERS, "east", KafkaCluster.builder().version("4.3.1")));
+                Site.start(CLUSTERS, "east", KafkaCluster.builder().version(Versions.of("4.3"))));
         Files.writeString(
                 CLUSTERS.dir().resolve("clusters"),
                 "west.bootstrap.servers=" + west.bootstrapServers() + "\neast.bootstrap.servers="

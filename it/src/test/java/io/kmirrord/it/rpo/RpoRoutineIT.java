@@ -54,8 +54,8 @@ final class RpoRoutineIT {
     static void start() {
         pair = LinkedSites.start(
                 CLUSTERS,
-                KafkaCluster.builder().brokers(3).version("4.2.1"),
-                KafkaCluster.builder().brokers(3).version("4.2.1"));
+                KafkaCluster.builder().brokers(3).version(Versions.of("4.2")),
+                KafkaCluster.builder().brokers(3).version(Versions.of("4.2")));
     }
 
     private static Site site(String name) {

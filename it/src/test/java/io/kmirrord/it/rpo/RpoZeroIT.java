@@ -15,6 +15,7 @@ import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.ToolRun;
 import io.kmirrord.it.fixture.TwoSites;
 import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.DaemonProcess;
 import java.time.Duration;
@@ -43,10 +44,7 @@ final class RpoZeroIT {
 
     @BeforeAll
     static void start() {
-        pair = LinkedSites.start(
-                CLUSTERS,
-                KafkaCluster.builder().version("4.1.2"),
-                KafkaCluster.builder().version("4.4.0"));
+        pair = LinkedSites.start(CLUSTERS, KafkaCluster.builder().version(Versions.of("4.1")), KafkaCluster.builder());
         List.of("payments", "clicks").forEach(topic -> Records.create(pair.west(), topic, 2, 1));
         pair.mirror("west", "payments,clicks", "");
     }

@@ -10,6 +10,7 @@ import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.TwoSites;
 import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.DaemonProcess;
 import io.kmirrord.testkit.mirror.Daemons;
@@ -51,8 +52,8 @@ final class SwitchoverIT {
     static void start() {
         sites = TwoSites.start(
                 CLUSTERS,
-                KafkaCluster.builder().version("4.2.1"),
-                KafkaCluster.builder().version("4.3.1"));
+                KafkaCluster.builder().version(Versions.of("4.2")),
+                KafkaCluster.builder().version(Versions.of("4.3")));
         List.of("t-orders", "t-other", "unmirrored")
                 .forEach(topic -> Records.create(sites.cluster("west"), topic, 2, 1));
         sites.mirror("t-.*");

@@ -9,6 +9,7 @@ import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.TwoSites;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
@@ -48,7 +49,9 @@ final class SwitchoverUnderLoadIT {
     @Test
     void noAcknowledgedRecordIsLostOrSkipped() throws Exception {
         TwoSites sites = TwoSites.start(
-                CLUSTERS, shortSessions().version("4.1.2"), shortSessions().brokers(3));
+                CLUSTERS,
+                shortSessions().version(Versions.of("4.1")),
+                shortSessions().brokers(3));
         try (Admin admin = sites.cluster("west").admin()) {
             FeatureUpdate one = new FeatureUpdate((short) 1, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE);
             admin.updateFeatures(Map.of("transaction.version", one), new UpdateFeaturesOptions())

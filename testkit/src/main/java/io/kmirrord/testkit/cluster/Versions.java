@@ -56,6 +56,7 @@ public final class Versions {
 
     private static List<KafkaVersion> list(String key) {
         return Arrays.stream(property(key).split(",", -1))
+                .map(String::strip)
                 .map(KafkaVersion::parse)
                 .toList();
     }

@@ -22,7 +22,7 @@ final class KafkaVersionTest {
         assertThatThrownBy(() -> KafkaVersion.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("'" + text + "'")
-                .hasMessageContaining("4.4.0");
+                .hasMessageContaining(Versions.DEFAULT.toString());
     }
 
     @ParameterizedTest

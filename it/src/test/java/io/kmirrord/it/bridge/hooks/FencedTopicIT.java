@@ -11,6 +11,7 @@ import io.kmirrord.it.fixture.Fences;
 import io.kmirrord.it.fixture.Leaders;
 import io.kmirrord.it.fixture.Shared;
 import io.kmirrord.testkit.cluster.KafkaNode;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import java.nio.file.Files;
 import java.util.List;
@@ -65,7 +66,7 @@ final class FencedTopicIT {
                 return hello.fenceInstalled();
             });
             assertThat(cluster.hello(node.id()).linkProblems()).isEmpty();
-            assertThat(cluster.hello(node.id()).adapter()).isEqualTo("4.4");
+            assertThat(cluster.hello(node.id()).adapter()).isEqualTo(Versions.DEFAULT.line());
         }
     }
 

@@ -14,6 +14,7 @@ import io.kmirrord.it.fixture.TwoSites;
 import io.kmirrord.testkit.cluster.ClientListener;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.fault.Direction;
 import io.kmirrord.testkit.fault.FaultLink;
 import io.kmirrord.testkit.junit.Clusters;
@@ -55,7 +56,7 @@ final class LostAcknowledgementsIT {
                 CLUSTERS,
                 "held",
                 KafkaCluster.builder()
-                        .version("4.3.1")
+                        .version(Versions.of("4.3"))
                         .brokers(2)
                         .dedicatedControllers(1)
                         .property("replica.lag.time.max.ms", "300000")
@@ -92,7 +93,8 @@ final class LostAcknowledgementsIT {
 
     @Test
     void aRetryAfterTheSwitchoverIsStoredOnce() throws Exception {
-        TwoSites sites = TwoSites.start(CLUSTERS, KafkaCluster.builder().version("4.1.2"), KafkaCluster.builder());
+        TwoSites sites =
+                TwoSites.start(CLUSTERS, KafkaCluster.builder().version(Versions.of("4.1")), KafkaCluster.builder());
         KafkaNode west = sites.cluster("west").node(1);
         KafkaNode east = sites.cluster("east").node(1);
         FaultLink link = advertiseThroughLink(sites, west);

@@ -16,22 +16,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The agent jar as a program, before an upgrade. */
 @DisplayName("Unsupported broker: java -jar storage-bridge.jar check LIBS_DIR")
 @Tag("push")
 final class OfflineCheckIT {
+    private static final String ADAPTERS =
+            Versions.DESTINATIONS.stream().map(KafkaVersion::line).collect(Collectors.joining(", "));
+
     @TempDir
     private Path libs;
 
-    private void copyJars(String version) throws IOException {
-        for (Path jar : KafkaClassPath.broker(KafkaVersion.parse(version))) {
+    private void copyJars(KafkaVersion version) throws IOException {
+        for (Path jar : KafkaClassPath.broker(version)) {
             Files.createSymbolicLink(libs.resolve(jar.getFileName()), jar);
         }
     }
@@ -41,9 +45,9 @@ final class OfflineCheckIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4.1.2", "4.2.2", "4.3.1", "4.4.0"})
+    @MethodSource("io.kmirrord.testkit.cluster.Versions#destinations")
     void supportedBrokersLink(String version) throws Exception {
-        copyJars(version);
+        copyJars(KafkaVersion.parse(version));
         ToolRun run = check("check", libs.toString());
         assertThat(run.exitCode()).as(run.toString()).isZero();
         assertThat(run.out())
@@ -53,13 +57,13 @@ final class OfflineCheckIT {
         assertThat(run.out().lines()).hasSizeLessThan(7);
         assertThat(run.out().contains("warning: KAFKA-20979"))
                 .as("releases that lose records")
-                .isEqualTo(!version.equals("4.4.0"));
+                .isEqualTo(KafkaVersion.parse(version).compareTo(new KafkaVersion(4, 3, 2)) < 0);
         assertThat(run.err()).isEmpty();
     }
 
     @Test
     void hooksAndSettingsAreCheckedOnRequest(@TempDir Path folder) throws Exception {
-        copyJars("4.4.0");
+        copyJars(Versions.DEFAULT);
         Path file = Files.writeString(
                 folder.resolve("bridge.properties"),
                 "\uFEFFtopics.allowed=orders,billing-*\r\nmoves.allowed=EXTERNAL\r\nallowed.users=root,kmirorrd\r\n");
@@ -81,7 +85,7 @@ final class OfflineCheckIT {
 
     @Test
     void aMissingOptionalHookIsOnlyAWarning() throws Exception {
-        copyJars("4.4.0");
+        copyJars(Versions.DEFAULT);
         RenamedMembers.write(libs, Versions.DEFAULT, "getFetcherId");
         ToolRun run = check("check", libs.toString());
         assertThat(run.exitCode()).as(run.toString()).isZero();
@@ -92,7 +96,7 @@ final class OfflineCheckIT {
 
     @Test
     void eachFeatureLinksSeparately() throws Exception {
-        copyJars("4.4.0");
+        copyJars(Versions.DEFAULT);
         RenamedMembers.write(
                 libs,
                 Versions.DEFAULT,
@@ -115,15 +119,15 @@ final class OfflineCheckIT {
 
     @Test
     void anUnknownVersionIsRejectedWithTheKnownOnes() throws Exception {
-        copyJars("3.9.2");
+        copyJars(KafkaVersion.parse("3.9.2"));
         ToolRun run = check("check", libs.toString());
         assertThat(run.exitCode()).isEqualTo(1);
-        assertThat(run.out()).contains("3.9.2").contains("4.1, 4.2, 4.3, 4.4").contains("Do not upgrade");
+        assertThat(run.out()).contains("3.9.2").contains(ADAPTERS).contains("Do not upgrade");
     }
 
     @Test
     void theLinkCheckDecidesAboutAVendorBuildWhoseVersionIsNamed() throws Exception {
-        copyJars("4.1.2");
+        copyJars(Versions.of("4.1"));
         // The first jar by name supplies the version.
         try (FileSystem jar = FileSystems.newFileSystem(libs.resolve("0-vendor.jar"), Map.of("create", "true"))) {
             Files.writeString(
@@ -145,7 +149,7 @@ final class OfflineCheckIT {
 
         ToolRun unknown = checkAs("8.1");
         assertThat(unknown.exitCode()).isEqualTo(1);
-        assertThat(unknown.out()).contains("adapter set to '8.1'", "4.1, 4.2, 4.3, 4.4");
+        assertThat(unknown.out()).contains("adapter set to '8.1'", ADAPTERS);
     }
 
     private ToolRun checkAs(String line) throws Exception {
@@ -159,7 +163,7 @@ final class OfflineCheckIT {
 
     @Test
     void eachMissingMemberIsPrintedOnItsOwnLine() throws Exception {
-        copyJars("4.4.0");
+        copyJars(Versions.DEFAULT);
         List<Path> storage;
         try (var files = Files.list(libs)) {
             storage = files.filter(f -> f.getFileName().toString().startsWith("kafka-storage-4"))

@@ -7,6 +7,7 @@ import io.kmirrord.it.fixture.BridgeCluster;
 import io.kmirrord.it.fixture.Leaders;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The producer ids of the mirrored records after a stop, on every later leader. */
 @Tag("bridge")
@@ -30,11 +31,11 @@ final class ProducerResetIT {
     @DisplayName(
             "Mirrored producer state: no new record is mistaken for a retry of a mirrored one, and no retry for a new one")
     void theResetAppliesOnEveryLeader() throws Exception {
-        forget("4.4.0");
+        forget(Versions.DEFAULT.toString());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4.1.2", "4.2.1", "4.3.1"})
+    @MethodSource("io.kmirrord.testkit.cluster.Versions#olderDestinations")
     @DisplayName("Mirrored producers are forgotten on the other Kafka versions, too")
     void theResetAppliesOnTheOtherKafkaVersions(String version) throws Exception {
         forget(version);

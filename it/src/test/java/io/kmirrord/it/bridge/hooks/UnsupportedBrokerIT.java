@@ -12,6 +12,7 @@ import io.kmirrord.it.fixture.BridgeCluster;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Fences;
 import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import java.util.List;
 import java.util.UUID;
@@ -46,7 +47,7 @@ final class UnsupportedBrokerIT {
         BridgeCluster.until("the metadata was read", () -> cluster.hello(1).fenceWanted());
         Response.Hello hello = cluster.hello(1);
         assertThat(hello.adapter()).isNull();
-        assertThat(hello.brokerVersion()).isEqualTo("4.4.0");
+        assertThat(hello.brokerVersion()).isEqualTo(Versions.DEFAULT.toString());
         assertThat(hello.nodeId()).isEqualTo(1);
         assertThat(hello.clusterId()).isEqualTo(clusterId(cluster));
         assertThat(hello.roles()).containsExactlyInAnyOrder(Response.Role.BROKER, Response.Role.CONTROLLER);

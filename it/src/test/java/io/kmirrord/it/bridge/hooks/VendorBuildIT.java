@@ -8,6 +8,7 @@ import io.kmirrord.it.fixture.BridgeCluster;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Fences;
 import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,15 +35,17 @@ final class VendorBuildIT {
 
         cluster.kafka()
                 .node(1)
-                .reconfigure(options ->
-                        options.jvmOption("-Xbootclasspath/a:" + vendor).jvmOption("-Dkmirrord.bridge.adapter=4.4"));
+                .reconfigure(options -> options.jvmOption("-Xbootclasspath/a:" + vendor)
+                        .jvmOption("-Dkmirrord.bridge.adapter=" + Versions.DEFAULT.line()));
         cluster.kafka().node(1).restart();
 
         BridgeCluster.until(
                 "the new process responds",
                 () -> cluster.hello(1).brokerVersion().equals("8.4.0-ccs"));
-        assertThat(cluster.hello(1).adapter()).isEqualTo("4.4");
-        assertThat(cluster.kafka().node(1).logFile()).content().contains("8.4.0-ccs is treated as Apache Kafka 4.4");
+        assertThat(cluster.hello(1).adapter()).isEqualTo(Versions.DEFAULT.line());
+        assertThat(cluster.kafka().node(1).logFile())
+                .content()
+                .contains("8.4.0-ccs is treated as Apache Kafka " + Versions.DEFAULT.line());
         try (Producer<String, String> producer = Clients.plain(cluster.kafka().bootstrapServers(), "all")) {
             assertThatThrownBy(() -> Clients.send(producer, "mirrored", 0, "rejected"))
                     .hasStackTraceContaining("PolicyViolationException");

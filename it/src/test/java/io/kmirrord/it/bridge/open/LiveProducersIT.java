@@ -57,8 +57,7 @@ final class LiveProducersIT {
 
     @BeforeAll
     static void start() {
-        bridges = BridgeCluster.start(
-                CLUSTERS, "three", KafkaCluster.builder().brokers(3).version("4.4.0"));
+        bridges = BridgeCluster.start(CLUSTERS, "three", KafkaCluster.builder().brokers(3));
     }
 
     @Test

@@ -33,8 +33,8 @@ final class LogDirFailureIT {
     @DisplayName(
             "An append to a failed log directory fails with STORAGE_ERROR; the broker and the other directory continue")
     void aFailedLogDirFailsOnlyItsOwnPartitions() throws Exception {
-        BridgeCluster bridges = BridgeCluster.start(
-                CLUSTERS, "dirs", KafkaCluster.builder().version("4.4.0").logDirsPerBroker(2));
+        BridgeCluster bridges =
+                BridgeCluster.start(CLUSTERS, "dirs", KafkaCluster.builder().logDirsPerBroker(2));
         KafkaNode node = bridges.kafka().node(NODE);
         // The first log dir also holds the metadata log, whose loss stops any broker.
         Path second = node.logDirs().get(1);
@@ -76,11 +76,7 @@ final class LogDirFailureIT {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS,
                 "replicated",
-                KafkaCluster.builder()
-                        .version("4.4.0")
-                        .brokers(3)
-                        .logDirsPerBroker(2)
-                        .property("replica.lag.time.max.ms", "10000"));
+                KafkaCluster.builder().brokers(3).logDirsPerBroker(2).property("replica.lag.time.max.ms", "10000"));
         Followed followed = followedFromSecondDir(bridges);
         MirrorTopic topic = followed.topic();
         KafkaNode follower = followed.follower();

@@ -43,9 +43,7 @@ final class MetadataUpgradeIT {
             "Unsupported metadata version: fences stay in force through an upgrade of the metadata version and kill -9 of all nodes")
     void fencesSurviveAnUpgradeOfTheMetadataVersion() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(
-                CLUSTERS,
-                "upgrade",
-                KafkaCluster.builder().brokers(3).version("4.4.0").metadataVersion("4.1-IV1"));
+                CLUSTERS, "upgrade", KafkaCluster.builder().brokers(3).metadataVersion("4.1-IV1"));
         MirrorTopic topic = MirrorTopic.create(bridges, "orders");
         topic.begin();
         topic.append(0, Batches.plain(0, 3, 1, "x"));

@@ -40,8 +40,8 @@ final class MissingAgentIT {
     @DisplayName(
             "Missing agent: writes that a leader without the agent accepted are reported by offset when the agent returns")
     void aWriteAcceptedByALeaderWithoutTheAgentIsDetectedAndReported() throws Exception {
-        BridgeCluster bridges = BridgeCluster.start(
-                CLUSTERS, "three", KafkaCluster.builder().brokers(3).version("4.4.0"));
+        BridgeCluster bridges =
+                BridgeCluster.start(CLUSTERS, "three", KafkaCluster.builder().brokers(3));
         MirrorTopic written = mirrored(bridges, "written");
         MirrorTopic untouched = mirrored(bridges, "untouched");
         int bare = written.awaitLeader() % 3 + 1;

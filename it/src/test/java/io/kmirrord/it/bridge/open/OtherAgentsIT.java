@@ -64,7 +64,7 @@ final class OtherAgentsIT {
     @ValueSource(strings = {"before", "after"})
     void anotherAgentBeforeOrAfterTheBridgeChangesNothing(String order) throws Exception {
         String option = "-javaagent:" + otherAgent(CLUSTERS.dir().resolve("agent-" + order));
-        KafkaClusterBuilder builder = KafkaCluster.builder().version("4.4.0");
+        KafkaClusterBuilder builder = KafkaCluster.builder();
         // JAVA_TOOL_OPTIONS come before JDK_JAVA_OPTIONS, which hold the bridge, and the command line comes last.
         if (order.equals("before")) {
             builder.nodeEnv(NODE, "JAVA_TOOL_OPTIONS", option);
@@ -80,8 +80,8 @@ final class OtherAgentsIT {
     void theBridgeRunsOnJdk25() throws Exception {
         Path jdk =
                 Jdks.find(25).orElseGet(() -> Assumptions.abort("No JDK 25 found: install one and set JAVA_HOME_25"));
-        BridgeCluster bridges = BridgeCluster.start(
-                CLUSTERS, "jdk25", KafkaCluster.builder().version("4.4.0").javaHome(jdk));
+        BridgeCluster bridges =
+                BridgeCluster.start(CLUSTERS, "jdk25", KafkaCluster.builder().javaHome(jdk));
         WorkingBridge.require(bridges);
         assertThat(bridges.kafka().node(NODE).logFile()).content().doesNotContain("io.kmirrord.bridge.shaded");
     }

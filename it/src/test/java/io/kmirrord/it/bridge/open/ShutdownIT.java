@@ -41,8 +41,8 @@ final class ShutdownIT {
     @Test
     @DisplayName("Appends, an AWAIT and a WATCH do not delay a broker's shutdown, and continue after its restart")
     void aBusyBridgeDoesNotDelayTheShutdownOfItsBroker() throws Exception {
-        BridgeCluster bridges = BridgeCluster.start(
-                CLUSTERS, "three", KafkaCluster.builder().brokers(3).version("4.4.0"));
+        BridgeCluster bridges =
+                BridgeCluster.start(CLUSTERS, "three", KafkaCluster.builder().brokers(3));
         MirrorTopic topic = MirrorTopic.create(bridges, "orders");
         topic.awaitInSync(3);
         topic.begin();

@@ -15,12 +15,14 @@ import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.cluster.NodeOptions;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -33,7 +35,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Operations of the active controller that are requested by other brokers, and by clients that are not brokers. */
 @Tag("storage")
@@ -46,7 +49,7 @@ final class ControllerChannelIT {
 
     @Test
     void betweenSecuredNodes() throws Exception {
-        live("4.1.2", true, true);
+        live(Versions.destinations().get(0), true, true);
     }
 
     /**
@@ -54,21 +57,19 @@ final class ControllerChannelIT {
      * dedicated controllers.
      */
     @ParameterizedTest
-    @CsvSource({
-        "4.2.1, true, true",
-        "4.3.1, true, true",
-        "4.4.0, true, true",
-        "4.1.2, false, true",
-        "4.2.1, false, true",
-        "4.3.1, false, true",
-        "4.4.0, false, true",
-        "4.1.2, true, false",
-        "4.2.1, true, false",
-        "4.3.1, true, false",
-        "4.4.0, false, false"
-    })
+    @MethodSource("otherLayouts")
     void onEveryKafkaVersion(String version, boolean dedicated, boolean secured) throws Exception {
         live(version, dedicated, secured);
+    }
+
+    static Stream<Arguments> otherLayouts() {
+        List<String> versions = Versions.destinations();
+        return Stream.of(
+                        versions.stream().skip(1).map(version -> Arguments.of(version, true, true)),
+                        versions.stream().map(version -> Arguments.of(version, false, true)),
+                        Versions.olderDestinations().stream().map(version -> Arguments.of(version, true, false)),
+                        Stream.of(Arguments.of(Versions.DEFAULT.toString(), false, false)))
+                .flatMap(layouts -> layouts);
     }
 
     private static void live(String version, boolean dedicated, boolean secured) throws Exception {

@@ -9,15 +9,17 @@ import io.kmirrord.bridge.wire.Response.EpochEntry;
 import io.kmirrord.it.fixture.BridgeCluster;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import java.nio.file.Files;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A truncation that is lost with its leader before any follower has fetched the later batches. */
 @Tag("storage")
@@ -30,16 +32,15 @@ final class LostTruncationIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
 
-    @ParameterizedTest
-    @ValueSource(strings = "4.4.0")
+    @Test
     @DisplayName(
             "Replica that missed a truncation: a leader that comes back with epochs above all of its successor's log takes over that log")
-    void aFormerLeaderWithHigherEpochsRecoversAutomatically(String version) throws Exception {
-        healsItself(version);
+    void aFormerLeaderWithHigherEpochsRecoversAutomatically() throws Exception {
+        healsItself(Versions.DEFAULT.toString());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4.1.2", "4.2.1", "4.3.1"})
+    @MethodSource("io.kmirrord.testkit.cluster.Versions#olderDestinations")
     void aFormerLeaderWithHigherEpochsRecoversAutomaticallyOnTheOtherKafkaVersions(String version) throws Exception {
         healsItself(version);
     }

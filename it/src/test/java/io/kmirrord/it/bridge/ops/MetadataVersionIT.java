@@ -35,9 +35,7 @@ final class MetadataVersionIT {
     @ValueSource(strings = {"4.0-IV0", "4.1-IV1"})
     void recordsAreWrittenAtTheFinalizedVersionAndSurviveAKill(String metadataVersion) throws BridgeException {
         BridgeCluster bridges = BridgeCluster.start(
-                CLUSTERS,
-                "mv-" + metadataVersion,
-                KafkaCluster.builder().version("4.4.0").metadataVersion(metadataVersion));
+                CLUSTERS, "mv-" + metadataVersion, KafkaCluster.builder().metadataVersion(metadataVersion));
         MirrorTopic topic = MirrorTopic.create(bridges, "old", 1, Map.of());
         topic.begin();
         topic.append(0, Batches.plain(0, 3, 1, "x"));
@@ -58,8 +56,8 @@ final class MetadataVersionIT {
 
     @Test
     void anUntestedMetadataVersionIsRejectedByEveryOperationOfTheController() throws BridgeException {
-        BridgeCluster bridges = BridgeCluster.start(
-                CLUSTERS, "mv-3.9", KafkaCluster.builder().version("4.4.0").metadataVersion("3.9-IV0"));
+        BridgeCluster bridges =
+                BridgeCluster.start(CLUSTERS, "mv-3.9", KafkaCluster.builder().metadataVersion("3.9-IV0"));
         BridgeException refusal = bridges.refusedByController(new Request.ReserveProducerIds(70_000));
         assertThat(refusal.code()).isEqualTo(ErrorCode.UNSUPPORTED_METADATA_VERSION);
         assertThat(refusal).hasMessageContaining("3.9-IV0").hasMessageContaining("4.0-IV0");
@@ -68,10 +66,7 @@ final class MetadataVersionIT {
     @Test
     void epochsOfManyPartitionsAreRaisedInChunksAndAFullDiskBlocksAppends() throws BridgeException {
         BridgeCluster bridges = BridgeCluster.start(
-                CLUSTERS,
-                "many",
-                KafkaCluster.builder().version("4.4.0"),
-                Map.of("disk.floor.bytes", "9223372036854775807"));
+                CLUSTERS, "many", KafkaCluster.builder(), Map.of("disk.floor.bytes", "9223372036854775807"));
         int partitions = 600;
         MirrorTopic topic = MirrorTopic.wide(bridges, "many", partitions);
         Map<Integer, Integer> epochs = new HashMap<>();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A replica that is removed from the assignment while it is down, and then added back with its log from before the truncation. */
 @Tag("storage")
@@ -75,7 +75,7 @@ final class ReassignedReplicaIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4.1.2", "4.2.1", "4.3.1", "4.4.0"})
+    @MethodSource("io.kmirrord.testkit.cluster.Versions#destinations")
     @DisplayName(
             "Returning replica: a replica reassigned away and back around a truncation is rebuilt, whatever the epochs")
     void aReplicaReassignedAwayAndBackStartsFromScratchUnderTheSameEpochs(String version) throws Exception {

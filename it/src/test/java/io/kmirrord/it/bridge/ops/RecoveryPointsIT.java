@@ -8,6 +8,7 @@ import io.kmirrord.it.fixture.BridgeCluster;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,7 +78,7 @@ final class RecoveryPointsIT {
                 CLUSTERS,
                 "followers",
                 KafkaCluster.builder()
-                        .version("4.1.2")
+                        .version(Versions.of("4.1"))
                         .brokers(3)
                         .property("log.initial.task.delay.ms", "3600000")
                         .property("auto.leader.rebalance.enable", "false"));

@@ -12,6 +12,7 @@ import io.kmirrord.it.fixture.BridgeCluster;
 import io.kmirrord.it.fixture.Leaders;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.BridgeJar;
 import io.kmirrord.testkit.mirror.Bridges;
@@ -57,7 +58,8 @@ final class TruncationQueryIT {
         bridges = BridgeCluster.start(
                 CLUSTERS,
                 "secured",
-                security.addTo(KafkaCluster.builder().version("4.1.2").brokers(3)));
+                security.addTo(
+                        KafkaCluster.builder().version(Versions.of("4.1")).brokers(3)));
     }
 
     /** Broker 1 leads. Offset 2 is the first of the second segment. */

@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 
 /** The Kafka minor versions that have an adapter. */
 public enum Adapter {
-    LINE_4_1("4.1", "41"),
-    LINE_4_2("4.2", "42"),
-    LINE_4_3("4.3", "43"),
-    LINE_4_4("4.4", "44");
+    LINE_4_1("4.1"),
+    LINE_4_2("4.2"),
+    LINE_4_3("4.3"),
+    LINE_4_4("4.4");
 
     /** System property that names the Kafka minor version of a vendor build with its own version numbers, or {@code off} for none. */
     public static final String PROPERTY = "kmirrord.bridge.adapter";
@@ -23,9 +23,9 @@ public enum Adapter {
     private final String line;
     private final String suffix;
 
-    Adapter(String line, String suffix) {
+    Adapter(String line) {
         this.line = line;
-        this.suffix = suffix;
+        this.suffix = line.replace(".", "");
     }
 
     /** Returns the Kafka minor version, such as {@code 4.4}. */

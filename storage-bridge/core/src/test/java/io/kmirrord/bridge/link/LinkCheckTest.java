@@ -4,6 +4,7 @@ package io.kmirrord.bridge.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import net.bytebuddy.ByteBuddy;
@@ -41,7 +42,7 @@ final class LinkCheckTest {
                 Map.of(), "", DeclaredMember.method("org.apache.kafka.common.TopicPartition", "partition", "\\(\\)I"));
         assertThat(report.problems()).isEmpty();
         assertThat(report.linked()).isTrue();
-        assertThat(report.adapter()).isEqualTo(Adapter.LINE_4_4);
+        assertThat(report.adapter()).isEqualTo(Collections.max(List.of(Adapter.values())));
         assertThat(report.checked()).isGreaterThanOrEqualTo(5);
     }
 
@@ -87,7 +88,7 @@ final class LinkCheckTest {
                 .singleElement()
                 .asString()
                 .contains("4.5.0")
-                .contains("4.1, 4.2, 4.3, 4.4");
+                .contains(Adapter.known());
     }
 
     @Test

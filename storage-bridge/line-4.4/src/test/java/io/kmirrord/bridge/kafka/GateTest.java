@@ -3,7 +3,6 @@ package io.kmirrord.bridge.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.bridge.kafka.line44.Line44;
 import io.kmirrord.bridge.kafka.rpo.ConfirmedLimit;
 import io.kmirrord.bridge.kafka.rpo.DelayedResponse;
 import io.kmirrord.bridge.wire.Fence;
@@ -42,9 +41,9 @@ final class GateTest {
     private Path dir;
 
     private final FenceView fences = new FenceView();
-    private final LogLine line = new Line44().log();
+    private final LogLine line = TestedLine.create().log();
     private final AtomicLong clockMs = new AtomicLong();
-    private final RejectedBatches rejected = new RejectedBatches(new Line44(), clockMs::get);
+    private final RejectedBatches rejected = new RejectedBatches(TestedLine.create(), clockMs::get);
     private final Gate gate = new Gate(fences, new ResetKeeper(line), new Refusals(line, clockMs::get), rejected);
 
     private void fence(Uuid topicId, String text) {

@@ -3,7 +3,6 @@ package io.kmirrord.bridge.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.bridge.kafka.line44.Line44;
 import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.Response;
 import java.io.IOException;
@@ -55,7 +54,7 @@ final class LongHistoryTest {
 
     @Test
     void threeEpochsDescribeAStop() {
-        PartitionLine line = new Line44().partition();
+        PartitionLine line = TestedLine.create().partition();
         assertThat(line.epochsAround(real.log, -1)).isEmpty();
         for (int batch = 0; batch < 10; batch++) {
             real.mirrored(2 * batch, 1, 3 * batch);

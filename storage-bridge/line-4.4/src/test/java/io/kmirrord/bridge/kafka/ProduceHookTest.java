@@ -3,7 +3,6 @@ package io.kmirrord.bridge.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.bridge.kafka.line44.Line44;
 import io.kmirrord.bridge.wire.Fence;
 import java.util.HashMap;
 import java.util.Map;
@@ -27,13 +26,13 @@ final class ProduceHookTest {
     private static final long ID_OF_ANOTHER_CLUSTER = 9L << 40;
 
     private final FenceView fences = new FenceView();
-    private final LogLine line = new Line44().log();
+    private final LogLine line = TestedLine.create().log();
     private final ProduceHook hook = new ProduceHook(
             fences,
             new Refusals(line, System::nanoTime),
-            new Line44(),
-            new Retries(fences, new ResetKeeper(line), new Line44()),
-            new RejectedBatches(new Line44(), () -> 0));
+            TestedLine.create(),
+            new Retries(fences, new ResetKeeper(line), TestedLine.create()),
+            new RejectedBatches(TestedLine.create(), () -> 0));
 
     /** A request by topic id does not query the replica manager. */
     @SuppressWarnings("NullAway")

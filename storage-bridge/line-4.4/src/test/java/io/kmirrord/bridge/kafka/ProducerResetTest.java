@@ -3,7 +3,6 @@ package io.kmirrord.bridge.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.bridge.kafka.line44.Line44;
 import io.kmirrord.bridge.wire.Fence;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +27,7 @@ final class ProducerResetTest {
     @TempDir
     private Path dir;
 
-    private final LogLine line = new Line44().log();
+    private final LogLine line = TestedLine.create().log();
     private RealLog real;
 
     @BeforeEach

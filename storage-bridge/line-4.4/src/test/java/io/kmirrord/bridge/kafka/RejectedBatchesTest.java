@@ -4,7 +4,6 @@ package io.kmirrord.bridge.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kmirrord.bridge.kafka.line44.Line44;
 import io.kmirrord.bridge.wire.Fence;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,7 +28,7 @@ final class RejectedBatchesTest {
     private static final int STOP_EPOCH = 1 << 20;
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
-    private final BrokerLine line = new Line44();
+    private final BrokerLine line = TestedLine.create();
     private final FenceView fences = new FenceView();
     private long nowMs;
     private final RejectedBatches rejected = new RejectedBatches(line, () -> nowMs);

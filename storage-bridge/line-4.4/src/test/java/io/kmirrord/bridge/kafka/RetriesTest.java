@@ -4,7 +4,6 @@ package io.kmirrord.bridge.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.hold.Hold;
-import io.kmirrord.bridge.kafka.line44.Line44;
 import io.kmirrord.bridge.wire.Fence;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -37,7 +36,7 @@ final class RetriesTest {
     private Path dir;
 
     private final FenceView fences = new FenceView();
-    private final BrokerLine line = new Line44();
+    private final BrokerLine line = TestedLine.create();
     private final Retries retries = new Retries(fences, new ResetKeeper(line.log()), line);
 
     private void metadata(@Nullable String phase, @Nullable String step) {
