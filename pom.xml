@@ -43,7 +43,6 @@
     <kafka.line42.version>4.2.2</kafka.line42.version>
     <kafka.line43.version>4.3.2</kafka.line43.version>
     <kafka.line44.version>4.4.0</kafka.line44.version>
-    <kafka.destinations>${kafka.line41.version}, ${kafka.line42.version}, ${kafka.line43.version}, ${kafka.line44.version}</kafka.destinations>
     <!-- The newest release of Kafka's file connectors on Maven Central. -->
     <connect-file.version>4.3.1</connect-file.version>
 
