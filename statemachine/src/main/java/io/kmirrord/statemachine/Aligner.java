@@ -344,7 +344,7 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         return Step.move(
                 owner.in(core, new Alignment.Salvaging(at.base(), cut, from)),
                 "within limits: " + event.bytes() + " bytes",
-                new Effect.Salvage(core.effectId(), from, event.bytes(), reason(cut)));
+                new Effect.Salvage(core.effectId(), from, event.bytes(), reason(cut), bounds().origin(log)));
     }
 
     private SalvageReason reason(PlannedCut cut) {

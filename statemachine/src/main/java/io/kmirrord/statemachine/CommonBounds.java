@@ -49,6 +49,22 @@ record CommonBounds(Memory memory, Alignment.Base base) {
                 && log.epochBefore(log.logStart() + 1) >= own.stopEpoch();
     }
 
+    /** Returns why a start truncates a log: it is a failback if the source's stop is the later one. */
+    SalvageOrigin origin(LocalLog log) {
+        if (copied()) {
+            return SalvageOrigin.NONE;
+        }
+        Position own = ownStop();
+        if (base.position() instanceof SourcePosition.Known known
+                && (own == null || known.mirroredBelowEpoch() > own.stopEpoch())) {
+            long lmo = common(log, known.lme(), known.lmo());
+            return new SalvageOrigin(SalvageOrigin.FAILBACK, lmo, known.lme(), known.mirroredBelowEpoch());
+        }
+        return own == null
+                ? SalvageOrigin.NONE.of(SalvageOrigin.START)
+                : new SalvageOrigin(SalvageOrigin.START, own.lmo(), own.lme(), own.stopEpoch());
+    }
+
     private static long common(LocalLog log, int lme, long lmo) {
         long bound = lmo < 0 ? Long.MAX_VALUE : lmo;
         return lme < 0 ? bound : Math.min(log.endOfEpoch(lme), bound);

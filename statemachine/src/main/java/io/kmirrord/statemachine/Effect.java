@@ -72,7 +72,8 @@ public sealed interface Effect {
      *
      * @param bytes the measured size, for a check of the free space before anything is written
      */
-    record Salvage(EffectId id, long fromOffset, long bytes, SalvageReason reason) implements Effect {}
+    record Salvage(EffectId id, long fromOffset, long bytes, SalvageReason reason, SalvageOrigin origin)
+            implements Effect {}
 
     /**
      * TRUNCATE. Result: {@link Event.CutDone}.

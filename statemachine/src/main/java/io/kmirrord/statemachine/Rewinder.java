@@ -61,7 +61,12 @@ record Rewinder(Stopping state, Rewind.Target target, Now now) {
         return Step.move(
                 next,
                 "salvages [" + end + ".." + log.leo() + ")",
-                new Effect.Salvage(next.core().effectId(), end, 0, SalvageReason.REWIND));
+                new Effect.Salvage(
+                        next.core().effectId(),
+                        end,
+                        0,
+                        SalvageReason.REWIND,
+                        new SalvageOrigin(SalvageOrigin.FAILOVER, end, -1, -1)));
     }
 
     Step salvaged(Event.Salvaged event) {

@@ -43,10 +43,15 @@ final class EmptyAtStopTest {
         return new Walk().lead(5, START).position(source, E).fenced().described(log);
     }
 
-    private static void requireSalvagedAndEmptied(Walk walk, long from, long end) {
+    private static SalvageOrigin afterOwnStop(long lmo) {
+        return new SalvageOrigin(SalvageOrigin.START, lmo, -1, E);
+    }
+
+    private static void requireSalvagedAndEmptied(Walk walk, long end, SalvageOrigin origin) {
+        long from = origin.lmo();
         walk.result(id -> new Event.CutMeasured(id, 900, 0));
         assertThat(walk.last().effects())
-                .containsExactly(new Effect.Salvage(walk.id(), from, 900, SalvageReason.FULL_COPY));
+                .containsExactly(new Effect.Salvage(walk.id(), from, 900, SalvageReason.FULL_COPY, origin));
         walk.result(id -> new Event.Salvaged(id, end, end - from, 900));
         assertThat(walk.last().effects()).endsWith(new Effect.RestartAt(walk.id(), 0, end));
     }
@@ -58,24 +63,37 @@ final class EmptyAtStopTest {
     @ParameterizedTest
     @ValueSource(longs = {0, 60})
     void aDrillOfANewOrExpiredPartitionEnds(long lmo) {
-        requireSalvagedAndEmptied(restarted(stopped(lmo, -1), ABSENT, log(lmo, lmo + 3, E)), lmo, lmo + 3);
+        requireSalvagedAndEmptied(
+                restarted(stopped(lmo, -1), ABSENT, log(lmo, lmo + 3, E)), lmo + 3, afterOwnStop(lmo));
     }
 
     @Test
     void theTestRecordsMayHaveBeenCompacted() {
         LocalLog log = new LocalLog(0, 9, 9, List.of(new EpochStart(E, 0)), true, true, List.of(new ReplicaLog(1, 7)));
-        requireSalvagedAndEmptied(restarted(stopped(0, -1), ABSENT, log), 0, 9);
+        requireSalvagedAndEmptied(restarted(stopped(0, -1), ABSENT, log), 9, afterOwnStop(0));
     }
 
     @Test
     void aFailbackEmptiesAPartitionOfWhichNothingWasReplicated() {
-        requireSalvagedAndEmptied(failedBack(new SourcePosition.Known(-1, 0, 0), log(0, 3, 5)), 0, 3);
+        requireSalvagedAndEmptied(
+                failedBack(new SourcePosition.Known(-1, 0, 0), log(0, 3, 5)),
+                3,
+                new SalvageOrigin(SalvageOrigin.FAILBACK, 0, -1, -1));
     }
 
     @Test
     void aDrillAfterAnEarlierFailbackIsJudgedByItsOwnStop() {
         SourcePosition earlier = new SourcePosition.Known(3, 20, 0);
-        requireSalvagedAndEmptied(restarted(stopped(60, -1), earlier, log(60, 63, E)), 60, 63);
+        requireSalvagedAndEmptied(restarted(stopped(60, -1), earlier, log(60, 63, E)), 63, afterOwnStop(60));
+    }
+
+    @Test
+    void aFailbackAfterAnEarlierStopOfThisClusterIsJudgedByTheSourcesStop() {
+        SourcePosition later = new SourcePosition.Known(-1, 60, 0, 0, 2 * E, 0, OffsetGaps.NONE);
+        requireSalvagedAndEmptied(
+                restarted(stopped(20, 5), later, log(60, 63, E)),
+                63,
+                new SalvageOrigin(SalvageOrigin.FAILBACK, 60, -1, 2 * E));
     }
 
     @Test

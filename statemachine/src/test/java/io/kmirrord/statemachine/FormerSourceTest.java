@@ -49,7 +49,12 @@ final class FormerSourceTest {
                 .tail(Tail.ABSENT)
                 .result(id -> new Event.CutMeasured(id, 200, EPOCH));
         assertThat(walk.last().effects())
-                .containsExactly(new Effect.Salvage(walk.id(), 0, 200, SalvageReason.FULL_COPY));
+                .containsExactly(new Effect.Salvage(
+                        walk.id(),
+                        0,
+                        200,
+                        SalvageReason.FULL_COPY,
+                        new SalvageOrigin(SalvageOrigin.FAILBACK, 10, 2, -1)));
     }
 
     @Test

@@ -77,7 +77,7 @@ final class MirroringTest {
                 .tail(Tail.EQUAL)
                 .result(id -> new Event.CutMeasured(id, 500, 7));
         assertThat(on.last().effects())
-                .containsExactly(new Effect.Salvage(on.id(), 50, 500, SalvageReason.ULE_RECOVERY));
+                .containsExactly(new Effect.Salvage(on.id(), 50, 500, SalvageReason.ULE_RECOVERY, SalvageOrigin.NONE));
         on.result(id -> new Event.Salvaged(id, 80, 20, 200))
                 .result(id -> new Event.CutDone(id, 50))
                 .result(Event.BarrierReached::new)
@@ -191,7 +191,7 @@ final class MirroringTest {
         assertThat(walk.last().effects()).endsWith(walk.measuring(0));
         walk.result(id -> new Event.CutMeasured(id, 600, 5));
         assertThat(walk.last().effects())
-                .containsExactly(new Effect.Salvage(walk.id(), 0, 600, SalvageReason.FULL_COPY));
+                .containsExactly(new Effect.Salvage(walk.id(), 0, 600, SalvageReason.FULL_COPY, SalvageOrigin.NONE));
         walk.result(id -> new Event.Salvaged(id, 60, 60, 600));
         assertThat(walk.last().effects()).endsWith(new Effect.RestartAt(walk.id(), 100, 60));
     }

@@ -66,7 +66,8 @@ final class PreparingTest {
                 .described(log(80, new EpochStart(3, 0)))
                 .result(id -> new Event.CutMeasured(id, 10, 5));
         assertThat(walk.last().effects())
-                .containsExactly(new Effect.Salvage(walk.id(), 0, 10, SalvageReason.FULL_COPY));
+                .containsExactly(new Effect.Salvage(
+                        walk.id(), 0, 10, SalvageReason.FULL_COPY, SalvageOrigin.NONE.of(SalvageOrigin.START)));
     }
 
     @Test
@@ -80,7 +81,12 @@ final class PreparingTest {
                 .tail(Tail.EQUAL)
                 .result(id -> new Event.CutMeasured(id, 200, E));
         assertThat(walk.last().effects())
-                .containsExactly(new Effect.Salvage(walk.id(), 6, 200, SalvageReason.PREPARING));
+                .containsExactly(new Effect.Salvage(
+                        walk.id(),
+                        6,
+                        200,
+                        SalvageReason.PREPARING,
+                        new SalvageOrigin(SalvageOrigin.FAILBACK, 6, 2, -1)));
         EffectId saved = walk.id();
         walk.result(id -> new Event.Salvaged(id, 80, 20, 200));
         assertThat(walk.recorded().memory().cuts())
@@ -384,7 +390,12 @@ final class PreparingTest {
             assertThat(failure(walk)).isEqualTo(FailureCode.CUT_TO_EMPTY);
         } else {
             assertThat(walk.last().effects())
-                    .containsExactly(new Effect.Salvage(walk.id(), 6, 200, SalvageReason.PREPARING));
+                    .containsExactly(new Effect.Salvage(
+                            walk.id(),
+                            6,
+                            200,
+                            SalvageReason.PREPARING,
+                            new SalvageOrigin(SalvageOrigin.FAILBACK, 6, 2, -1)));
         }
     }
 

@@ -43,7 +43,9 @@ final class RestoredSourceTest {
 
     private static Walk requireTruncatedTo120(Walk walk, SalvageReason reason) {
         walk.result(id -> new Event.CutMeasured(id, 500, 5));
-        assertThat(walk.last().effects()).containsExactly(new Effect.Salvage(walk.id(), 120, 500, reason));
+        assertThat(walk.last().effects())
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("origin")
+                .containsExactly(new Effect.Salvage(walk.id(), 120, 500, reason, SalvageOrigin.NONE));
         walk.result(id -> new Event.Salvaged(id, 200, 80, 500));
         assertThat(walk.last().effects()).endsWith(new Effect.Truncate(walk.id(), 120, 200, 5));
         walk.result(id -> new Event.CutDone(id, 120));

@@ -83,7 +83,9 @@ final class RewindTest {
     @Test
     void salvagesAndTruncatesBeyondTheLimitsAndRecordsThePositionAtTheTarget() {
         Walk walk = describing().described(LOG);
-        assertThat(walk.last().effects()).containsExactly(new Effect.Salvage(walk.id(), 50, 0, SalvageReason.REWIND));
+        assertThat(walk.last().effects())
+                .containsExactly(new Effect.Salvage(
+                        walk.id(), 50, 0, SalvageReason.REWIND, new SalvageOrigin(SalvageOrigin.FAILOVER, 50, -1, -1)));
         assertThat(lastEffect(salvaged(walk))).isEqualTo(new Effect.Truncate(walk.id(), 50, 80, E));
         assertThat(walk.recorded().position()).isNull();
         truncated(walk);

@@ -32,19 +32,26 @@ public record PrunePlan(String mirror, List<String> ids, long beforeMs, long exp
      * @param chosen by id
      * @param requests each to one node; empty if nothing was chosen
      * @param records to write, the requests among them
+     * @param skipped the ids of those that are old enough, but protected
      */
     public record Decision(
             Map<String, RecordValue.Salvage> chosen,
             Map<RecordKey.Request, DaemonRequest.SalvagePruneRequest> requests,
-            List<StateRecord> records) {}
+            List<StateRecord> records,
+            List<String> skipped) {}
 
     /**
      * Computes the decision.
      *
+     * @param unreplayed the salvages that only their id deletes
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR, UNKNOWN_SALVAGE
      */
-    public Decision decide(StateView view, Stamp stamp) {
+    public Decision decide(StateView view, Stamp stamp, List<String> unreplayed) {
         var chosen = chosen(Salvages.of(view, mirror));
+        List<String> skipped = unreplayed.stream()
+                .filter(id -> ids.isEmpty() && chosen.containsKey(id))
+                .toList();
+        skipped.forEach(chosen::remove);
         var byNode = new TreeMap<Integer, List<String>>();
         chosen.forEach((id, salvage) -> byNode.computeIfAbsent(salvage.nodeId(), node -> new ArrayList<>())
                 .add(id));
@@ -64,7 +71,7 @@ public record PrunePlan(String mirror, List<String> ids, long beforeMs, long exp
             records.add(stamp.operation(mirror, "salvage prune", List.copyOf(topics)));
             requests.forEach((key, request) -> records.add(new StateRecord(key, request)));
         }
-        return new Decision(chosen, requests, records);
+        return new Decision(chosen, requests, records, skipped);
     }
 
     private Map<String, RecordValue.Salvage> chosen(Map<String, RecordValue.Salvage> present) {

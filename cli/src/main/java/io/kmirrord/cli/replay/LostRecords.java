@@ -31,6 +31,7 @@ final class LostRecords {
         long lostOffset = -1;
 
         int lostEpoch;
+        int producerEpoch = -1;
         boolean torn;
         boolean startUnknown;
 
@@ -51,6 +52,7 @@ final class LostRecords {
     private final RecordSet committed = new RecordSet();
     private final Span replayable = new Span();
     private final List<ReplayReport.Transaction> reported = new ArrayList<>();
+    private final List<IncompleteTransaction> incomplete = new ArrayList<>();
     private long start = -1;
     private @Nullable RecordBatch firstBatch;
     private long aborted;
@@ -74,7 +76,8 @@ final class LostRecords {
             stop.firstOffsets().keySet().stream()
                     .filter(id -> !lost.seen.contains(id))
                     .forEach(id -> lost.transaction(id, -1));
-            lost.open.forEach((id, span) -> lost.report(id, span, ReplayReport.Kind.UNKNOWN));
+            lost.open.forEach((id, span) -> lost.report(
+                    new IncompleteTransaction(id, span.producerEpoch, false), span, ReplayReport.Kind.UNKNOWN));
         }
         return lost;
     }
@@ -100,6 +103,7 @@ final class LostRecords {
         Span span = batch.isTransactional() ? transaction(batch.producerId(), batch.baseSequence()) : replayable;
         span.first = Math.min(span.first, batch.baseOffset());
         span.last = batch.lastOffset();
+        span.producerEpoch = batch.producerEpoch();
         if (span.lostOffset < 0) {
             span.lostOffset = batch.baseOffset();
             span.lostEpoch = batch.partitionLeaderEpoch();
@@ -129,6 +133,7 @@ final class LostRecords {
             Span span = open.computeIfAbsent(batch.producerId(), id -> new Span());
             span.first = Math.min(span.first, batch.baseOffset());
             span.last = batch.lastOffset();
+            span.producerEpoch = batch.producerEpoch();
             span.torn = true;
         }
     }
@@ -154,13 +159,14 @@ final class LostRecords {
     private void end(RecordBatch marker, ControlRecordType type) {
         Span span = transaction(marker.producerId(), -1);
         open.remove(marker.producerId());
+        IncompleteTransaction id = new IncompleteTransaction(marker.producerId(), marker.producerEpoch(), true);
         if (type != ControlRecordType.COMMIT) {
             aborted += span.records;
         } else if (span.torn) {
-            report(marker.producerId(), span, ReplayReport.Kind.TORN);
+            report(id, span, ReplayReport.Kind.TORN);
         } else {
             if (span.startUnknown) {
-                report(marker.producerId(), span, ReplayReport.Kind.POSSIBLY_TORN);
+                report(id, span, ReplayReport.Kind.POSSIBLY_TORN);
             }
             if (span.records > 0) {
                 committed.add(span.lostEpoch, span.lostOffset);
@@ -169,12 +175,13 @@ final class LostRecords {
         }
     }
 
-    private void report(long producerId, Span span, ReplayReport.Kind kind) {
+    private void report(IncompleteTransaction id, Span span, ReplayReport.Kind kind) {
+        incomplete.add(id);
         reported.add(new ReplayReport.Transaction(
                 selected.id(),
                 selected.salvage().topic(),
                 selected.salvage().partition(),
-                producerId,
+                id.producerId(),
                 kind,
                 span.startUnknown ? 0 : span.first,
                 span.last,
@@ -245,5 +252,10 @@ final class LostRecords {
 
     List<ReplayReport.Transaction> transactions() {
         return reported;
+    }
+
+    /** Identifies the {@link #transactions} for the salvages of other partitions. */
+    List<IncompleteTransaction> incomplete() {
+        return incomplete;
     }
 }

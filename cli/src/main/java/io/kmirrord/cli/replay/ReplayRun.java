@@ -16,6 +16,7 @@ import io.kmirrord.cli.report.ReplayReport;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import io.kmirrord.statetopic.export.SalvageManifest;
 import java.nio.file.Files;
@@ -23,10 +24,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,41 +77,58 @@ public record ReplayRun(
                         () -> local.read(view ->
                                 MissingSalvages.of(view, mirror, wanted, ReplayHistory.of(view, mirror, verb()))),
                         MissingSalvages::isEmpty);
-        Map<String, RecordValue.Salvage> salvages = local.read(view -> Salvages.of(view, mirror));
-        salvages.values().removeIf(salvage -> !wanted.test(salvage.topic()));
+        Map<String, RecordValue.Salvage> all = local.read(view -> Salvages.of(view, mirror));
         ReplayHistory history = local.read(view -> ReplayHistory.of(view, mirror, verb()));
         SalvageSelection selection = new SalvageSelection(local.clusterId(), history, ofPeer);
+        List<SelectedSalvage> last = selection.ofLastFailback(all);
         List<SelectedSalvage> selected = ids.isEmpty()
-                ? selection.ofLastFailback(salvages)
+                ? last.stream()
+                        .filter(one -> wanted.test(one.salvage().topic()))
+                        .toList()
                 : ids.stream()
                         .distinct()
                         .map(id -> selection.named(id, local.read(view -> Salvages.one(view, mirror, id)), fromOffset))
                         .toList();
-        List<ReplayReport.Transaction> transactions = new ArrayList<>();
-        List<ReplayReport.Row> rows = replay(local, selection, selected, transactions);
-        selected.forEach(one -> salvages.remove(one.id()));
-        List<String> notes = new ArrayList<>();
-
+        TransactionReview review = new TransactionReview();
+        List<ReplayReport.Row> rows = replay(local, selection, selected, review);
+        Map<String, SelectedSalvage> related = new LinkedHashMap<>();
+        Stream.concat(selected.stream(), last.stream()).forEach(one -> related.putIfAbsent(one.id(), one));
+        review.complete(related.values(), history.incomplete(), local.read(this::partitions), progress());
+        all.values().removeIf(salvage -> !wanted.test(salvage.topic()));
+        selected.forEach(one -> all.remove(one.id()));
+        UnreplayedSalvages unreplayed = local.read(view -> new UnreplayedSalvages(view, mirror));
         List<String> unmatched =
                 topics.unmatchedBy(rows.stream().map(ReplayReport.Row::topic).toList());
-        if (!unmatched.isEmpty()) {
-            notes.add("no salvage of a failback matches " + Texts.some(unmatched));
-        }
         ReplayReport report = ReplayReport.of(
                 mirror,
                 dryRun,
                 rows,
-                transactions,
+                review.rows(),
                 List.copyOf(missing.pending()),
                 List.copyOf(missing.unlisted()),
-                List.copyOf(salvages.keySet()),
-                notes);
-        record(local, history, report);
+                List.copyOf(all.keySet()),
+                unmatched.isEmpty() ? List.of() : List.of("no salvage of a failback matches " + Texts.some(unmatched)),
+                review.unexamined(),
+                unreplayed.reports(
+                        unreplayed.ids().stream().filter(all::containsKey).toList(), peer));
+        record(local, history, report, review);
         return report;
     }
 
+    private List<String> partitions(StateView view) {
+        Map<UUID, String> names = ClusterRoles.of(view).names();
+        return view.partitions().stream()
+                .filter(id -> id.mirror().equals(call.mirror()) && names.containsKey(id.topicId()))
+                .map(id -> names.get(id.topicId()) + "-" + id.partition())
+                .toList();
+    }
+
+    private ProgressLines progress() {
+        return call.progress("salvage replay " + call.mirror() + ": ");
+    }
+
     private String verb() {
-        return toOriginal ? "salvage replay --to-original" : "salvage replay";
+        return toOriginal ? ReplayHistory.TO_ORIGINAL : ReplayHistory.REPLAY;
     }
 
     private ClusterRoles rolesOfPeer(Destination local, String name) {
@@ -137,15 +157,12 @@ public record ReplayRun(
     }
 
     private List<ReplayReport.Row> replay(
-            Destination local,
-            SalvageSelection selection,
-            List<SelectedSalvage> selected,
-            List<ReplayReport.Transaction> transactions) {
+            Destination local, SalvageSelection selection, List<SelectedSalvage> selected, TransactionReview review) {
         ClusterRoles own = local.read(ClusterRoles::of);
         TopicNames names = local.read(view -> view.mirror(call.mirror()))
                 .map(mirror -> TopicNames.of(mirror.config()))
                 .orElse(TopicNames.SAME);
-        ProgressLines progress = call.progress("salvage replay " + call.mirror() + ": ");
+        ProgressLines progress = progress();
         Map<String, TargetCluster> clusters = new HashMap<>();
         List<ReplayReport.Row> rows = new ArrayList<>();
         try {
@@ -160,8 +177,9 @@ public record ReplayRun(
                 String prefix = one.id() + " (" + (rows.size() + 1) + " of " + selected.size() + "): ";
                 SalvageReplay replay =
                         new SalvageReplay(this, one, local.clusterId(), line -> progress.update(prefix + line));
-                rows.add(replay.carryOut(() -> active(salvage, own, selection.peer(), names, clusters)));
-                transactions.addAll(replay.transactions());
+                rows.add(replay.carryOut(
+                        () -> active(salvage, own, selection.peer(), names, clusters), name -> named(name, clusters)));
+                replay.found().ifPresent(review::add);
             }
         } finally {
             clusters.values().forEach(TargetCluster::close);
@@ -181,7 +199,7 @@ public record ReplayRun(
                 : call.cluster()
                         .peer(peer.orElseThrow(() -> new ReplayException("this cluster is the standby for "
                                 + salvage.topic() + "; name the active cluster with --peer")));
-        String name = here ? endpoint.name().orElse(endpoint.config().bootstrapServers()) : peer.orElseThrow();
+        String name = here ? ownName() : peer.orElseThrow();
         return new SalvageReplay.Active(
                 clusters.computeIfAbsent(name, key -> new TargetCluster(name, endpoint.config())),
                 here
@@ -192,15 +210,30 @@ public record ReplayRun(
                                         names.source(salvage.topic()).orElse(salvage.topic())));
     }
 
+    private String ownName() {
+        return call.cluster().name().orElse(call.cluster().config().bootstrapServers());
+    }
+
+    /** Returns the cluster that a receipt names, if it is one of the two that the command has. */
+    private Optional<TargetCluster> named(String name, Map<String, TargetCluster> clusters) {
+        Optional<Endpoint> endpoint = name.equals(ownName())
+                ? Optional.of(call.cluster())
+                : peer.filter(name::equals).map(call.cluster()::peer);
+        return endpoint.map(found -> clusters.computeIfAbsent(name, key -> new TargetCluster(name, found.config())));
+    }
+
     /** The history shows a run on another host that this host's replay is complete. */
-    private void record(Destination local, ReplayHistory history, ReplayReport report) {
+    private void record(Destination local, ReplayHistory history, ReplayReport report, TransactionReview review) {
         List<ReplayReport.Row> done = report.salvages().stream()
-                .filter(row -> row.status() == ReplayReport.Status.REPLAYED
+                .filter(row -> (row.status() == ReplayReport.Status.REPLAYED
+                                || (row.status() == ReplayReport.Status.TARGET_DELETED && !dryRun))
                         && (row.replayed() > 0 || !history.replayed().contains(row.id())))
                 .toList();
         if (done.isEmpty()) {
             return;
         }
+        Map<String, String> details = new HashMap<>(review.details());
+        done.forEach(row -> details.put(row.id(), Plural.of(row.replayed(), "record")));
         Stamp stamp = call.stamp();
         try {
             local.write(List.of(
@@ -216,9 +249,7 @@ public record ReplayRun(
                             report.exitCode() == ExitCode.OK,
                             report.summary(),
                             stamp.nowMs(),
-                            done.stream()
-                                    .collect(Collectors.toMap(
-                                            ReplayReport.Row::id, row -> Plural.of(row.replayed(), "record"))))));
+                            details)));
         } catch (CliException e) {
             call.note(
                     verb() + " " + call.mirror() + ": failed to record this result in the history: " + e.getMessage());

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
@@ -32,6 +33,9 @@ final class SalvageReplay {
     private @Nullable String clusterName;
     private @Nullable String targetName;
 
+    /** What has become of the records of a completed replay, if the target no longer has them all. */
+    private @Nullable String deleted;
+
     SalvageReplay(ReplayRun run, SelectedSalvage selected, String originCluster, Consumer<String> progress) {
         this.run = run;
         this.selected = selected;
@@ -40,11 +44,15 @@ final class SalvageReplay {
         this.progress = progress;
     }
 
-    /** Returns the result, even after a failure. A completed replay does not request the active cluster. */
-    ReplayReport.Row carryOut(Supplier<Active> active) {
+    /**
+     * Returns the result, even after a failure. A completed replay does not request the active cluster.
+     *
+     * @param named returns the cluster with a name, to which an earlier run has replayed
+     */
+    ReplayReport.Row carryOut(Supplier<Active> active, Function<String, Optional<TargetCluster>> named) {
         String problem = null;
         try (ReplayReceipt receipt = new ReplayReceipt(salvage, run.dryRun())) {
-            replay(receipt, active);
+            replay(receipt, active, named);
         } catch (ReplayException e) {
             problem = e.getMessage();
         } catch (CliException e) {
@@ -57,6 +65,9 @@ final class SalvageReplay {
             problem = e + "; correct that, then repeat the command";
         }
         ReplayReport.Status done = run.dryRun() ? ReplayReport.Status.WOULD_REPLAY : ReplayReport.Status.REPLAYED;
+        if (deleted != null) {
+            done = ReplayReport.Status.TARGET_DELETED;
+        }
         return new ReplayReport.Row(
                 selected.id(),
                 salvage.topic(),
@@ -69,14 +80,16 @@ final class SalvageReplay {
                 found == null || problem != null ? null : found.count() - replayed.get(),
                 found == null ? null : found.aborted(),
                 found == null ? null : found.mirrored(),
-                problem);
+                problem == null ? deleted : problem);
     }
 
-    List<ReplayReport.Transaction> transactions() {
-        return found == null ? List.of() : found.transactions();
+    /** Returns the records of the salvage, if {@link #carryOut} could read them. */
+    Optional<LostRecords> found() {
+        return Optional.ofNullable(found);
     }
 
-    private void replay(ReplayReceipt receipt, Supplier<Active> active) throws IOException {
+    private void replay(ReplayReceipt receipt, Supplier<Active> active, Function<String, Optional<TargetCluster>> named)
+            throws IOException {
         List<ReplayReceipt.Line> lines = receipt.lockAndRead().stream()
                 .filter(line -> line.crc32c() == salvage.crc32c())
                 .filter(line -> line.appliesTo(run.fromOffset()))
@@ -105,10 +118,30 @@ final class SalvageReplay {
         if (before.isPresent() && before.get().done()) {
             clusterName = before.get().cluster();
             targetName = before.get().target();
+            deleted = named.apply(before.get().cluster())
+                    .flatMap(cluster -> loss(cluster, before.get().target(), before.get()))
+                    .map(what -> what + " since the replay; to replay the records again, delete " + receipt.path()
+                            + " and repeat the command")
+                    .orElse(null);
         } else if (lost.count() > 0) {
             requireTruncated(active.get(), lost);
             deliver(receipt, before, active.get(), lost, range, stop);
         }
+    }
+
+    /** Returns what has removed records that a run delivered; empty if the target still has them. */
+    private Optional<String> loss(TargetCluster cluster, String name, ReplayReceipt.Line line) {
+        String target = name + " on " + cluster.name();
+        Optional<TargetTopic> topic = cluster.topic(name);
+        if (topic.isEmpty()) {
+            return Optional.of(target + " has been deleted");
+        }
+        if (!topic.get().description().topicId().toString().equals(line.targetId())) {
+            return Optional.of(target + " has been deleted and recreated");
+        }
+        return cluster.logStart(new TopicPartition(name, salvage.partition())) > line.targetOffset()
+                ? Optional.of(target + " has deleted replayed records")
+                : Optional.empty();
     }
 
     private Optional<TargetTopic> original(Active active) {
@@ -154,12 +187,7 @@ final class SalvageReplay {
         Optional<TargetTopic> existing = usable(cluster, target, lost);
         if (before.isPresent()
                 && (existing.isEmpty()
-                        || !existing.get()
-                                .description()
-                                .topicId()
-                                .toString()
-                                .equals(before.get().targetId())
-                        || cluster.logStart(target) > before.get().targetOffset())) {
+                        || loss(cluster, target.topic(), before.get()).isPresent())) {
             throw new ReplayException("a replay to " + before.get().target() + " on "
                     + before.get().cluster() + " was interrupted, and " + cluster.name()
                     + " does not have what it delivered; to send those records again, delete " + receipt.path());

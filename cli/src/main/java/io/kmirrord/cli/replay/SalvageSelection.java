@@ -2,6 +2,7 @@
 package io.kmirrord.cli.replay;
 
 import io.kmirrord.statemachine.Position;
+import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.decision.EpochBlocks;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -13,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the salvages of each topic's last failback. A manifest does not distinguish them from a drill's, so the evidence is the peer's last
+ * Finds the salvages of each topic's last failback. A manifest before 0.7.0 does not distinguish them from a drill's, so the evidence is the peer's last
  * stop, which a later one replaces, and the history, which lacks a failback that was interrupted or made with a start. Pure.
  *
  * @param clusterId of the cluster that has the salvages
@@ -39,7 +40,7 @@ record SalvageSelection(String clusterId, ReplayHistory history, ClusterRoles pe
                             .or(() ->
                                     earlier.stream().findAny().map(first -> LostRange.startingAt(salvage.endOffset())));
                     selected.add(new SelectedSalvage(
-                            one.getKey(), salvage, range, List.copyOf(earlier), !isRecordedFailback(salvage)));
+                            one.getKey(), salvage, range, List.copyOf(earlier), !history.isOfFailback(salvage)));
                     earlier.add(salvage);
                 });
         return selected;
@@ -51,25 +52,17 @@ record SalvageSelection(String clusterId, ReplayHistory history, ClusterRoles pe
     }
 
     private boolean isOfLastFailback(RecordValue.Salvage salvage) {
-        return failover(salvage).isPresent() || (isRecordedFailback(salvage) && !history.hasLaterFailback(salvage));
-    }
-
-    private boolean isRecordedFailback(RecordValue.Salvage salvage) {
-        return isOfStart(salvage) && history.failbacks().containsKey(salvage.generation());
-    }
-
-    private static boolean isOfStart(RecordValue.Salvage salvage) {
-        return salvage.reason() == SalvageReason.PREPARING || salvage.reason() == SalvageReason.FULL_COPY;
+        return failover(salvage).isPresent() || history.isOfLastFailback(salvage);
     }
 
     /** Returns the peer's stop if it preceded the salvage, and no stop of this cluster, which starts a new epoch block, is between them. */
     private Optional<Position> failover(RecordValue.Salvage salvage) {
-        if (!isOfStart(salvage) || history.drillEnds().contains(salvage.generation())) {
+        if (!ReplayHistory.isOfStart(salvage) || history.command(salvage).equals(SalvageOrigin.END_DRILL)) {
             return Optional.empty();
         }
         return peer.stop(salvage)
                 .filter(stop -> stop.sourceClusterId().equals(clusterId) && precedes(stop, salvage))
-                .filter(stop -> isRecordedFailback(salvage)
+                .filter(stop -> history.isOfFailback(salvage)
                         || salvage.leaderEpoch() / EpochBlocks.BLOCK <= stop.stopEpoch() / EpochBlocks.BLOCK);
     }
 
@@ -81,11 +74,15 @@ record SalvageSelection(String clusterId, ReplayHistory history, ClusterRoles pe
     }
 
     private Optional<LostRange> range(RecordValue.Salvage salvage) {
+        SalvageOrigin origin = salvage.origin();
+        Optional<Position> failover = origin.isFailback()
+                ? Optional.of(new Position(clusterId, origin.lme(), origin.lmo(), origin.stopEpoch(), 0))
+                : failover(salvage);
         if (salvage.reason() == SalvageReason.FULL_COPY) {
-            return failover(salvage).map(stop -> LostRange.of(stop.lmo(), stop));
+            return failover.map(stop -> LostRange.of(stop.lmo(), stop))
+                    .or(() -> Optional.of(origin.lmo()).filter(lmo -> lmo >= 0).map(LostRange::startingAt));
         }
-        return Optional.of(failover(salvage)
-                .map(stop -> LostRange.of(salvage.fromOffset(), stop))
+        return Optional.of(failover.map(stop -> LostRange.of(salvage.fromOffset(), stop))
                 .orElse(LostRange.startingAt(salvage.fromOffset())));
     }
 }

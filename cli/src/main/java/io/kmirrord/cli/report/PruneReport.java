@@ -4,6 +4,7 @@ package io.kmirrord.cli.report;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.statemachine.settings.Plural;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -11,8 +12,10 @@ import java.util.stream.Collectors;
  * Output of {@code salvage prune}. Immutable.
  *
  * @param salvages that were chosen
+ * @param skipped those that are old enough, but have not been replayed
  */
-public record PruneReport(String verb, String mirror, List<Row> salvages) implements Report {
+public record PruneReport(String verb, String mirror, List<Row> salvages, List<LostRecordsReport> skipped)
+        implements Report {
 
     /** Outcome for a salvage. */
     public enum Result {
@@ -33,6 +36,11 @@ public record PruneReport(String verb, String mirror, List<Row> salvages) implem
      * @param reason empty unless it is FAILED or has NO_ANSWER
      */
     public record Row(String id, int node, String host, long bytes, Result result, String reason) {}
+
+    /** Returns the same report with the skipped salvages. */
+    public PruneReport with(List<LostRecordsReport> unreplayed) {
+        return new PruneReport(verb, mirror, salvages, unreplayed);
+    }
 
     @Override
     public int exitCode() {
@@ -65,11 +73,18 @@ public record PruneReport(String verb, String mirror, List<Row> salvages) implem
 
     @Override
     public String print() {
-        if (salvages.isEmpty()) {
-            return summary();
-        }
+        List<String> lines = new ArrayList<>(List.of(summary()));
         var table = new TextTable("ID", "NODE", "HOST", "BYTES", "RESULT", "REASON");
         salvages.forEach(row -> table.row(row.id(), row.node(), row.host(), row.bytes(), row.result(), row.reason()));
-        return summary() + System.lineSeparator() + table;
+        if (!salvages.isEmpty()) {
+            lines.add(table.toString());
+        }
+        for (LostRecordsReport lost : skipped) {
+            lines.add("skipped " + String.join(", ", lost.salvages()) + ": " + lost.text() + "; " + lost.next());
+        }
+        if (!skipped.isEmpty()) {
+            lines.add("to delete such a salvage and its records permanently, pass its ID");
+        }
+        return String.join(System.lineSeparator(), lines);
     }
 }

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param pendingPartitions their truncation is unfinished, so they may have no salvage yet
  * @param unlistedPartitions they were truncated, but their salvage is neither listed nor recorded as replayed
  * @param otherSalvages ids of those that do not belong to their topic's last failback
+ * @param unexaminedPartitions the transactions may also have written to them: this host has no readable salvage of them
+ * @param earlierFailbacks those of the other salvages whose records are still to be replayed
  */
 public record ReplayReport(
         String mirror,
@@ -29,7 +31,9 @@ public record ReplayReport(
         List<String> pendingPartitions,
         List<String> unlistedPartitions,
         List<String> otherSalvages,
-        List<String> notes)
+        List<String> notes,
+        List<String> unexaminedPartitions,
+        List<LostRecordsReport> earlierFailbacks)
         implements Report {
     /** The result for one salvage. */
     public enum Status {
@@ -37,7 +41,9 @@ public record ReplayReport(
         WOULD_REPLAY,
         REPLAYED_ELSEWHERE,
         ELSEWHERE,
-        FAILED
+        FAILED,
+        /** An earlier run replayed it, and the target no longer has all of those records. */
+        TARGET_DELETED
     }
 
     /** The reason why a transaction needs its owner's attention. */
@@ -45,7 +51,9 @@ public record ReplayReport(
         TORN("committed, but the failover aborted its first records on the active cluster; not replayed"),
         POSSIBLY_TORN(
                 "committed, and its salvaged records count as replayable; the failover may have aborted earlier ones"),
-        UNKNOWN("the salvage has no marker for it; not replayed");
+        UNKNOWN("the salvage has no marker for it; not replayed"),
+        OTHER_PART(
+                "committed and replayable, but may belong to a transaction of the same producer that is incomplete in another partition");
 
         private final String meaning;
 
@@ -116,7 +124,9 @@ public record ReplayReport(
             List<String> pending,
             List<String> unlisted,
             List<String> others,
-            List<String> notes) {
+            List<String> notes,
+            List<String> unexamined,
+            List<LostRecordsReport> earlier) {
         List<String> hosts = rows.stream()
                 .filter(row -> row.status() == Status.ELSEWHERE)
                 .map(Row::host)
@@ -133,11 +143,17 @@ public record ReplayReport(
                 pending,
                 unlisted,
                 others,
-                notes);
+                notes,
+                unexamined,
+                earlier);
     }
 
     private long failed() {
-        return salvages.stream().filter(row -> row.status() == Status.FAILED).count();
+        return count(Status.FAILED);
+    }
+
+    private long count(Status status) {
+        return salvages.stream().filter(row -> row.status() == status).count();
     }
 
     @Override
@@ -154,6 +170,10 @@ public record ReplayReport(
                         ? "found no salvage of a failback"
                         : (dryRun ? "would replay " : "replayed ") + Plural.of(replayed, "record"))
                 + (failed() == 0 ? "" : "; " + Plural.of(failed(), "salvage") + " failed")
+                + (count(Status.TARGET_DELETED) == 0
+                        ? ""
+                        : "; the replayed records of " + Plural.of(count(Status.TARGET_DELETED), "salvage")
+                                + " have been deleted")
                 + (transactions.isEmpty() ? "" : "; " + Plural.of(transactions.size(), "transaction") + " to review")
                 + (remainingHosts.isEmpty()
                         ? ""
@@ -178,32 +198,26 @@ public record ReplayReport(
             lines.add(table.toString());
         }
         if (!transactions.isEmpty()) {
-            TextTable table = new TextTable("TRANSACTION", "PARTITION", "PRODUCER", "FIRST", "LAST", "SALVAGED");
-            transactions.forEach(one -> table.row(
-                    one.kind(),
-                    one.topic() + "-" + one.partition(),
-                    one.producerId(),
-                    one.firstOffset(),
-                    one.lastOffset(),
-                    one.salvagedRecords()));
-            lines.addAll(List.of("", table.toString()));
-            transactions.stream()
-                    .map(Transaction::kind)
-                    .distinct()
-                    .sorted()
-                    .forEach(kind -> lines.add(kind + ": " + kind.meaning));
+            addTransactions(lines);
         }
         salvages.stream()
                 .filter(row -> row.problem() != null)
-                .forEach(row -> lines.add("cannot replay " + row.id() + ": " + row.problem()));
+                .forEach(row -> lines.add(
+                        (row.status() == Status.FAILED ? "cannot replay " : "") + row.id() + ": " + row.problem()));
         if (!unlistedPartitions.isEmpty()) {
             lines.add(
                     "cannot replay " + Texts.some(unlistedPartitions)
                             + ": no salvage is listed, because it is damaged or pruned, or its daemon is down; check the daemons and their logs");
         }
         lines.addAll(notes);
-        if (!otherSalvages.isEmpty()) {
-            lines.add("left out " + Plural.of(otherSalvages.size(), "salvage")
+        earlierFailbacks.forEach(
+                earlier -> lines.add("left out an earlier failback: " + earlier.text() + "; " + earlier.next()));
+        int others = otherSalvages.size()
+                - earlierFailbacks.stream()
+                        .mapToInt(earlier -> earlier.salvages().size())
+                        .sum();
+        if (others > 0) {
+            lines.add("left out " + Plural.of(others, "salvage")
                     + " of drills or other truncations; to replay one, pass its ID from `mirrorctl salvage list "
                     + mirror + "`");
         }
@@ -215,5 +229,27 @@ public record ReplayReport(
             lines.add("Next: run the same command on " + String.join(", ", remainingHosts));
         }
         return String.join(System.lineSeparator(), lines);
+    }
+
+    private void addTransactions(List<String> lines) {
+        TextTable table = new TextTable("TRANSACTION", "PARTITION", "PRODUCER", "FIRST", "LAST", "SALVAGED");
+        transactions.forEach(one -> table.row(
+                one.kind(),
+                one.topic() + "-" + one.partition(),
+                one.producerId(),
+                one.firstOffset(),
+                one.lastOffset(),
+                one.salvagedRecords()));
+        lines.addAll(List.of("", table.toString()));
+        transactions.stream()
+                .map(Transaction::kind)
+                .distinct()
+                .sorted()
+                .forEach(kind -> lines.add(kind + ": " + kind.meaning));
+        if (!unexaminedPartitions.isEmpty()) {
+            lines.add("these transactions may also have written to " + Texts.some(unexaminedPartitions)
+                    + ", and to the topics of other mirrors. Repeat the command on the hosts that have salvages of those partitions;"
+                    + " a partition without a salvage was replicated completely, so applications have read its part");
+        }
     }
 }

@@ -2,26 +2,31 @@
 package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.TextTable;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Output of {@code salvage list}. Immutable. */
-public record SalvageListReport(List<SalvageRow> salvages) implements Report {
+public record SalvageListReport(List<SalvageRow> salvages, List<LostRecordsReport> unreplayed) implements Report {
     @Override
     public String print() {
         if (salvages.isEmpty()) {
             return "no salvages";
         }
-        var table = new TextTable("MIRROR", "ID", "REASON", "OFFSETS", "RECORDS", "BYTES", "NODE", "HOST", "SAVED");
+        var table = new TextTable(
+                "MIRROR", "ID", "REASON", "OFFSETS", "RECORDS", "BYTES", "NODE", "HOST", "SAVED", "REPLAYABLE");
         salvages.forEach(row -> table.row(
                 row.mirror(),
                 row.id(),
-                row.reason(),
+                row.reasonText(),
                 row.offsets(),
                 row.records(),
                 row.bytes(),
                 row.node(),
                 row.host(),
-                row.saved()));
-        return table.toString();
+                row.saved(),
+                row.replayable() == 0 ? "-" : row.replayable()));
+        List<String> lines = new ArrayList<>(List.of(table.toString()));
+        unreplayed.forEach(lost -> lines.add(lost.text() + "; " + lost.next()));
+        return String.join(System.lineSeparator(), lines);
     }
 }

@@ -3,9 +3,11 @@ package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.TextTable;
+import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param crc32c of the file
  * @param path of the file on that host
  * @param saved UTC
+ * @param command that made the truncation; null if it was automatic or is unknown
+ * @param lmo the first offset that the other cluster did not have at the preceding stop; null if unknown
+ * @param replayable an upper bound of a failback's records that have not been replayed; 0 for any other salvage
  */
 public record SalvageRow(
         String mirror,
@@ -37,9 +42,12 @@ public record SalvageRow(
         long generation,
         int leaderEpoch,
         @Nullable String sourceClusterId,
-        long crc32c)
+        long crc32c,
+        @Nullable String command,
+        @Nullable Long lmo,
+        long replayable)
         implements Report {
-    public static SalvageRow of(RecordKey.Salvage key, RecordValue.Salvage value) {
+    public static SalvageRow of(RecordKey.Salvage key, RecordValue.Salvage value, String command, long replayable) {
         return new SalvageRow(
                 key.mirror(),
                 key.salvageId(),
@@ -59,7 +67,10 @@ public record SalvageRow(
                 value.generation(),
                 value.leaderEpoch(),
                 value.sourceClusterId(),
-                value.crc32c());
+                value.crc32c(),
+                command.isEmpty() ? null : command,
+                value.origin().lmo() < 0 ? null : value.origin().lmo(),
+                replayable);
     }
 
     @Override
@@ -69,7 +80,7 @@ public record SalvageRow(
                 .row("topic", topic)
                 .row("topic id", topicId)
                 .row("partition", partition)
-                .row("reason", reason)
+                .row("reason", reasonText())
                 .row("offsets", offsets())
                 .row("records", records)
                 .row("batches", batches)
@@ -82,7 +93,20 @@ public record SalvageRow(
                 .row("host", host)
                 .row("path", path)
                 .row("saved", saved)
+                .row("command", Objects.toString(command, "-"))
+                .row("LMO", Objects.toString(lmo, "-"))
+                .row("replayable", replayable)
                 .toString();
+    }
+
+    /** Names the command instead of the partition's state at that time. */
+    String reasonText() {
+        if (reason != SalvageReason.PREPARING) {
+            return reason.name();
+        }
+        return SalvageOrigin.FAILBACK.equals(command)
+                ? "FAILBACK"
+                : SalvageOrigin.END_DRILL.equals(command) ? "DRILL" : "START";
     }
 
     String offsets() {

@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.facts.Salvages;
+import io.kmirrord.cli.replay.UnreplayedSalvages;
+import io.kmirrord.cli.report.LostRecordsReport;
 import io.kmirrord.cli.report.SalvageListReport;
 import io.kmirrord.cli.report.SalvageRow;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -28,21 +33,27 @@ final class SalvageListCommand extends ClusterVerb {
     int run() {
         var patterns = topics.patterns();
         try (var destination = open(false)) {
-            List<SalvageRow> rows = destination.readToEnd(this::rows);
-            var shown = rows.stream()
-                    .filter(row -> patterns.isEmpty() || patterns.matches(row.topic()))
-                    .toList();
-            return print(new SalvageListReport(shown));
+            return print(destination.readToEnd(view -> report(view, patterns)));
         }
     }
 
-    private List<SalvageRow> rows(StateView view) {
+    private SalvageListReport report(StateView view, TopicPatterns patterns) {
+        Map<String, UnreplayedSalvages> mirrors = new TreeMap<>();
         // Rejects an unknown mirror name.
-        mirror.ifPresent(name -> Salvages.of(view, name));
-        return view.salvages().entrySet().stream()
-                .filter(entry ->
-                        mirror.isEmpty() || mirror.get().equals(entry.getKey().mirror()))
-                .map(entry -> SalvageRow.of(entry.getKey(), entry.getValue()))
+        mirror.ifPresent(name -> mirrors.put(name, new UnreplayedSalvages(view, name)));
+        List<SalvageRow> rows = view.salvages().keySet().stream()
+                .filter(key -> mirror.isEmpty() || mirror.get().equals(key.mirror()))
+                .map(key -> mirrors.computeIfAbsent(key.mirror(), name -> new UnreplayedSalvages(view, name))
+                        .row(key.salvageId()))
+                .filter(row -> patterns.isEmpty() || patterns.matches(row.topic()))
                 .toList();
+        List<LostRecordsReport> unreplayed = new ArrayList<>();
+        mirrors.forEach((name, salvages) -> unreplayed.addAll(salvages.reports(
+                rows.stream()
+                        .filter(row -> row.mirror().equals(name) && row.replayable() > 0)
+                        .map(SalvageRow::id)
+                        .toList(),
+                Optional.empty())));
+        return new SalvageListReport(rows, unreplayed);
     }
 }

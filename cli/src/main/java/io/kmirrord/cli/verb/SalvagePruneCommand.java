@@ -10,6 +10,7 @@ import io.kmirrord.cli.plan.PrunePlan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.progress.ProgressLines;
 import io.kmirrord.cli.progress.Waiter;
+import io.kmirrord.cli.replay.UnreplayedSalvages;
 import io.kmirrord.cli.report.PruneReport;
 import io.kmirrord.cli.report.PruneReport.Result;
 import io.kmirrord.cli.report.PruneReport.Row;
@@ -52,7 +53,8 @@ final class SalvagePruneCommand extends MirrorVerb {
     @Option(
             names = "--older-than",
             paramLabel = "DURATION",
-            description = "Delete all salvages of the mirror that are older than this, such as 30d or 12h.")
+            description =
+                    "Delete all salvages of the mirror that are older than this, such as 30d or 12h, except those of a failback that were not replayed.")
     private Optional<String> olderThan = Optional.empty();
 
     /** Returns the parser of the command, with the options that all changes have. */
@@ -70,9 +72,16 @@ final class SalvagePruneCommand extends MirrorVerb {
         checkArguments();
         try (var destination = open(false)) {
             var plan = plan(stamp, invocation().daemonsNowMs(destination));
-            var decision = destination.readToEnd(view -> plan.decide(view, stamp));
+            var chosen = destination.readToEnd(view -> {
+                var unreplayed = new UnreplayedSalvages(view, mirror);
+                var decided = plan.decide(view, stamp, unreplayed.ids());
+                return Map.entry(decided, unreplayed.reports(decided.skipped(), Optional.empty()));
+            });
+            var decision = chosen.getKey();
+            var skipped = chosen.getValue();
             if (mode().dryRun()) {
-                return print(report(decision, (key, request) -> new Answer(Result.WOULD_DELETE, Map.of(), "")));
+                return print(report(decision, (key, request) -> new Answer(Result.WOULD_DELETE, Map.of(), ""))
+                        .with(skipped));
             }
             destination.write(decision.records());
             var report = mode().waits()
@@ -86,7 +95,7 @@ final class SalvagePruneCommand extends MirrorVerb {
                         context().clock().millis(),
                         Map.of())));
             }
-            return print(report);
+            return print(report.with(skipped));
         }
     }
 
@@ -165,7 +174,7 @@ final class SalvagePruneCommand extends MirrorVerb {
                 rows.add(row(id, Objects.requireNonNull(decision.chosen().get(id)), answer));
             }
         });
-        return new PruneReport(VERB, mirror, rows);
+        return new PruneReport(VERB, mirror, rows, List.of());
     }
 
     private static Row row(String id, RecordValue.Salvage salvage, Answer answer) {

@@ -2,8 +2,7 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.facts.Salvages;
-import io.kmirrord.cli.report.SalvageRow;
-import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.cli.replay.UnreplayedSalvages;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -17,8 +16,11 @@ final class SalvageShowCommand extends MirrorVerb {
     @Override
     int run() {
         try (var destination = open(false)) {
-            var salvage = destination.readToEnd(view -> Salvages.one(view, mirror, id));
-            return print(SalvageRow.of(new RecordKey.Salvage(mirror, id), salvage));
+            return print(destination.readToEnd(view -> {
+                // Rejects an unknown id.
+                Salvages.one(view, mirror, id);
+                return new UnreplayedSalvages(view, mirror).row(id);
+            }));
         }
     }
 }

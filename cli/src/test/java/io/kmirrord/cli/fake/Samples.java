@@ -13,6 +13,7 @@ import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Touch;
@@ -187,7 +188,8 @@ public final class Samples {
                         node,
                         "host-" + node,
                         "/var/lib/kmirrord/salvage/" + mirror + "/" + id + ".log",
-                        FakeCluster.NOW_MS - ageMs));
+                        FakeCluster.NOW_MS - ageMs,
+                        SalvageOrigin.NONE));
     }
 
     public static StateRecord heartbeat(int node, long ageMs) {

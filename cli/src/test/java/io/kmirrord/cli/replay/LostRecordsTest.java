@@ -4,6 +4,7 @@ package io.kmirrord.cli.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.decision.EpochBlocks;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -37,6 +38,7 @@ final class LostRecordsTest {
     private long first;
     private long next;
     private int epoch;
+    private short producerEpoch;
 
     private void append(MemoryRecords batch) {
         log.writeBytes(Utils.toArray(batch.buffer()));
@@ -49,12 +51,12 @@ final class LostRecordsTest {
 
     private void data(long producer, int sequence) {
         append(MemoryRecords.withTransactionalRecords(
-                next, Compression.NONE, producer, (short) 0, sequence, epoch, new SimpleRecord(1, new byte[1])));
+                next, Compression.NONE, producer, producerEpoch, sequence, epoch, new SimpleRecord(1, new byte[1])));
     }
 
     private void marker(long producer, ControlRecordType type) {
         append(MemoryRecords.withEndTransactionMarker(
-                next, 1, epoch, producer, (short) 0, new EndTransactionMarker(type, 0)));
+                next, 1, epoch, producer, producerEpoch, new EndTransactionMarker(type, 0)));
     }
 
     private RecordValue.Salvage saved() throws IOException {
@@ -77,7 +79,8 @@ final class LostRecordsTest {
                 1,
                 "host",
                 Files.write(dir.resolve(next + ".log"), log.toByteArray()).toString(),
-                0);
+                0,
+                SalvageOrigin.NONE);
     }
 
     private static LostRecords read(
@@ -197,5 +200,50 @@ final class LostRecordsTest {
         try (ReplayReceipt receipt = new ReplayReceipt(saved(), true)) {
             assertThat(receipt.lockAndRead()).containsExactly(line.completed(), line);
         }
+    }
+
+    /** With transaction version 2, a marker has the epoch of the next transaction. */
+    private void transaction(long producer, ControlRecordType outcome) {
+        data(producer, 0);
+        producerEpoch++;
+        marker(producer, outcome);
+    }
+
+    private List<String> otherParts(RecordValue.Salvage salvage, IncompleteTransaction incomplete) throws IOException {
+        SelectedSalvage selected =
+                new SelectedSalvage("id", salvage, Optional.of(LostRange.startingAt(0)), List.of(), false);
+        return new TransactionParts(selected, List.of(incomplete), List.of())
+                .read(line -> {}).stream()
+                        .map(one -> one.kind() + " " + one.firstOffset() + "-" + one.lastOffset())
+                        .toList();
+    }
+
+    @Test
+    void theWholePartOfATornOrUnknownTransactionIsFoundByItsProducerEpoch() throws IOException {
+        transaction(1, ControlRecordType.COMMIT);
+        transaction(1, ControlRecordType.COMMIT);
+        transaction(1, ControlRecordType.ABORT);
+        transaction(1, ControlRecordType.COMMIT);
+        RecordValue.Salvage salvage = saved();
+
+        assertThat(otherParts(salvage, new IncompleteTransaction(1, 2, true))).containsExactly("OTHER_PART 2-2");
+        assertThat(otherParts(salvage, new IncompleteTransaction(1, 3, false))).containsExactly("OTHER_PART 6-6");
+        assertThat(otherParts(salvage, new IncompleteTransaction(1, 3, true)))
+                .as("aborted")
+                .isEmpty();
+        assertThat(otherParts(salvage, new IncompleteTransaction(2, 2, true))).isEmpty();
+        assertThat(otherParts(salvage, new IncompleteTransaction(1, -1, false))).containsExactly("OTHER_PART 0-6");
+    }
+
+    @Test
+    void withTransactionVersion1EveryTransactionOfTheProducerMayBeTheTornOne() throws IOException {
+        for (int sequence = 0; sequence < 2; sequence++) {
+            data(1, sequence);
+            marker(1, ControlRecordType.COMMIT);
+        }
+        RecordValue.Salvage salvage = saved();
+        IncompleteTransaction torn = read(salvage, 1, NONE_OPEN).incomplete().get(0);
+        assertThat(IncompleteTransaction.parse(torn.detail())).contains(new IncompleteTransaction(1, 0, true));
+        assertThat(otherParts(salvage, torn)).containsExactly("OTHER_PART 0-2");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.statemachine.Position;
+import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.decision.EpochBlocks;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -31,6 +32,11 @@ final class SalvageSelectionTest {
             "later drill", salvage(300, 4 * BLOCK, SalvageReason.PREPARING, 50));
 
     private static RecordValue.Salvage salvage(long generation, int epoch, SalvageReason reason, long from) {
+        return salvage(generation, epoch, reason, from, SalvageOrigin.NONE);
+    }
+
+    private static RecordValue.Salvage salvage(
+            long generation, int epoch, SalvageReason reason, long from, SalvageOrigin origin) {
         return new RecordValue.Salvage(
                 "orders",
                 TOPIC,
@@ -48,7 +54,8 @@ final class SalvageSelectionTest {
                 1,
                 "host",
                 "/file",
-                generation);
+                generation,
+                origin);
     }
 
     private static SalvageSelection selection(Position ofPeer, Long... failbacks) {
@@ -56,7 +63,7 @@ final class SalvageSelectionTest {
                 Stream.of(failbacks).collect(Collectors.toMap(at -> at, at -> Patterns.parse(List.of("orders"))));
         return new SalvageSelection(
                 "west",
-                new ReplayHistory(recorded, Set.of(), Set.of()),
+                new ReplayHistory(recorded, Set.of(), Set.of(), Set.of()),
                 new ClusterRoles(Map.of(), Set.of(), Map.of(TOPIC, Map.of(0, ofPeer))));
     }
 
@@ -98,5 +105,13 @@ final class SalvageSelectionTest {
                 .isEmpty();
         assertThat(selection(LATER_DRILL).named("id", whole, Optional.of(50L)).range())
                 .contains(LostRange.startingAt(50));
+    }
+
+    @Test
+    void aManifestKeepsItsLmoAfterThePeersNextStop() {
+        SalvageOrigin origin = new SalvageOrigin(SalvageOrigin.FAILBACK, 50, 2 * BLOCK, 3 * BLOCK);
+        RecordValue.Salvage whole = salvage(200, 3 * BLOCK, SalvageReason.FULL_COPY, 0, origin);
+        assertThat(selection(LATER_DRILL).named("id", whole, Optional.empty()).range())
+                .contains(new LostRange(50, 2 * BLOCK, 3 * BLOCK));
     }
 }

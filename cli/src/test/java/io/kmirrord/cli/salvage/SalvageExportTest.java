@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
+import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -69,7 +70,8 @@ final class SalvageExportTest {
                         4,
                         "host-4",
                         file.toString(),
-                        1));
+                        1,
+                        SalvageOrigin.NONE));
         Files.writeString(manifestFile(), manifest.text());
     }
 

@@ -13,6 +13,8 @@ import io.kmirrord.cli.fake.FakeCluster.Run;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.statemachine.SalvageOrigin;
+import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -227,5 +229,93 @@ final class SalvageCommandTest {
                             .contains(shortened ? "FAILED 1, NO_ANSWER 1" : "FAILED 2")
                             .doesNotContain("DELETED");
                 });
+    }
+
+    /** Saves 18 records from offsets 60 to 79, 40 days ago. */
+    private String saved(String topic, long generation, SalvageReason reason, SalvageOrigin origin) {
+        String id = topic + "-0/" + generation + "-7-1";
+        cluster.state.seed(new StateRecord(
+                new RecordKey.Salvage("west", id),
+                new RecordValue.Salvage(
+                        topic,
+                        Samples.id(topic),
+                        0,
+                        generation,
+                        7,
+                        reason,
+                        null,
+                        60,
+                        80,
+                        2,
+                        18,
+                        99,
+                        1,
+                        1,
+                        "host-1",
+                        "/salvage/" + id + ".log",
+                        FakeCluster.NOW_MS - 40 * DAY_MS,
+                        origin)));
+        return id;
+    }
+
+    private void recorded(String verb, long atMs, String summary, Map<String, String> details) {
+        cluster.state.seed(
+                new StateRecord(
+                        new RecordKey.Operation("west", "at" + atMs),
+                        new RecordValue.Operation(verb, List.of("orders"), "ada", "host-1", "1", atMs)),
+                new StateRecord(
+                        new RecordKey.OperationOutcome("west", "at" + atMs),
+                        new RecordValue.Outcome(true, summary, -1, atMs, details)));
+    }
+
+    private static SalvageOrigin origin(String command, long lmo) {
+        return new SalvageOrigin(command, lmo, 7, 1 << 20);
+    }
+
+    @Test
+    void aFailbacksSalvageIsShownAndKeptUntilItIsReplayed() {
+        String lost = saved("orders", 20, SalvageReason.PREPARING, origin(SalvageOrigin.FAILBACK, 60));
+        String whole = saved("users", 20, SalvageReason.FULL_COPY, origin(SalvageOrigin.FAILBACK, 77));
+        String nothingLost = saved("users", 21, SalvageReason.FULL_COPY, origin(SalvageOrigin.FAILBACK, 80));
+        String drill = saved("orders", 30, SalvageReason.PREPARING, origin(SalvageOrigin.END_DRILL, 60));
+        assertThat(cluster.run("salvage", "list", "west").out())
+                .containsPattern(lost + " +FAILBACK .* 18\\R")
+                .containsPattern(whole + " +FULL_COPY .* 3\\R")
+                .containsPattern(drill + " +DRILL .* -\\R")
+                .contains("up to 21 records in 2 salvages", "salvage replay west " + lost + " " + whole + " --peer ")
+                .doesNotContain("PREPARING");
+        assertThat(cluster.run("salvage", "list", "west", "-o", "json").out()).contains("\"PREPARING\"");
+
+        obey(Set.of(1, 2), Set.of());
+        Run pruned = cluster.run("salvage", "prune", "west", "--older-than", "30d");
+        assertThat(pruned.exitCode()).isZero();
+        assertThat(pruned.out()).contains("skipped " + lost + ", " + whole);
+        assertThat(cluster.run("salvage", "list", "west").out())
+                .contains(lost, whole)
+                .doesNotContain(drill, nothingLost);
+
+        recorded("salvage replay --to-original", 40, "", Map.of(lost, "18 records"));
+        assertThat(cluster.run("salvage", "prune", "west", "--older-than", "30d")
+                        .out())
+                .containsPattern(lost + " .*DELETED")
+                .contains("skipped " + whole);
+        assertThat(cluster.run("salvage", "prune", "west", whole).out())
+                .contains("DELETED")
+                .doesNotContain("skipped");
+    }
+
+    @Test
+    void theHistoryIdentifiesTheFailbacksOfEarlierReleases() {
+        String earlier = saved("orders", 20, SalvageReason.PREPARING, SalvageOrigin.NONE);
+        String last = saved("orders", 30, SalvageReason.PREPARING, SalvageOrigin.NONE);
+        String drill = saved("orders", 25, SalvageReason.PREPARING, SalvageOrigin.NONE);
+        recorded("start", 20, "failback west: done", Map.of());
+        recorded("start", 25, "end-drill west: done", Map.of());
+        recorded("start", 30, "failback west: done", Map.of());
+        assertThat(cluster.run("salvage", "prune", "west", "--older-than", "30d", "--dry-run")
+                        .out())
+                .containsPattern("skipped " + last + ": .*`mirrorctl salvage replay west --peer ")
+                .containsPattern("skipped " + earlier + ": .*`mirrorctl salvage replay west " + earlier + " --peer ")
+                .containsPattern(drill + " .*WOULD_DELETE");
     }
 }

@@ -11,6 +11,7 @@ import io.kmirrord.statemachine.Event;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Rewind;
+import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.view.DrillEnd;
@@ -75,6 +76,23 @@ record DrillEffects(StateTopic topic, BridgeEffects local, ControllerCalls contr
     private static boolean isUnreachable(Throwable problem) {
         return (problem instanceof EffectFailure known ? known.failure() : PartitionFailures.of(problem)).code()
                 == FailureCode.SOURCE_UNREACHABLE;
+    }
+
+    /** Records in a salvage that its start ends a drill, which the state machine does not know. */
+    CompletableFuture<Effect.Salvage> withCommand(MirrorPartition partition, Effect.Salvage effect) {
+        SalvageOrigin origin = effect.origin();
+        if (!origin.command().equals(SalvageOrigin.START)) {
+            return CompletableFuture.completedFuture(effect);
+        }
+        return ending(partition, effect.id(), end -> true)
+                .thenApply(found -> found.isEmpty()
+                        ? effect
+                        : new Effect.Salvage(
+                                effect.id(),
+                                effect.fromOffset(),
+                                effect.bytes(),
+                                effect.reason(),
+                                origin.of(SalvageOrigin.END_DRILL)));
     }
 
     /** Returns the groups to their offsets from before a drill, once the test records are truncated. */

@@ -172,7 +172,8 @@ final class Effects {
         }
         if (effect instanceof Effect.Salvage it) {
             return source.clusterId(partition)
-                    .thenCompose(cluster -> salvage.save(partition, it, cluster.orElse(null), cancellation))
+                    .thenCompose(cluster -> drills.withCommand(partition, it)
+                            .thenCompose(named -> salvage.save(partition, named, cluster.orElse(null), cancellation)))
                     .thenApply(saved -> {
                         LOG.warn("{}: salvaged {} bytes before truncation", partition, saved.bytes());
                         return new Event.Salvaged(it.id(), saved.end(), saved.records(), saved.bytes());

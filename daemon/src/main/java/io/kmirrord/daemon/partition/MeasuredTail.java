@@ -7,6 +7,7 @@ import io.kmirrord.daemon.salvage.SalvageStore;
 import io.kmirrord.daemon.salvage.SalvageSubject;
 import io.kmirrord.protocol.BatchHeader;
 import io.kmirrord.statemachine.EffectId;
+import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -116,7 +117,8 @@ final class MeasuredTail {
                             new EffectId(0, leaderEpoch, 0),
                             SalvageReason.PREPARING,
                             null,
-                            extent.from()),
+                            extent.from(),
+                            SalvageOrigin.NONE),
                     0);
             if (!budget.files.tryAcquire()) {
                 open.close();

@@ -151,7 +151,13 @@ final class Salvage {
             @Nullable String sourceClusterId,
             Cancellation cancellation) {
         SalvageSubject subject = new SalvageSubject(
-                partition.id(), partition.topic(), effect.id(), effect.reason(), sourceClusterId, effect.fromOffset());
+                partition.id(),
+                partition.topic(),
+                effect.id(),
+                effect.reason(),
+                sourceClusterId,
+                effect.fromOffset(),
+                effect.origin());
         return CompletableFuture.supplyAsync(
                 () -> {
                     Saved result = sealMeasured(partition, subject, cancellation)

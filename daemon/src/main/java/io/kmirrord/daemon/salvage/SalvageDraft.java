@@ -121,7 +121,8 @@ public final class SalvageDraft implements AutoCloseable {
                         store.owner().nodeId(),
                         store.owner().host(),
                         file.toString(),
-                        store.nowMs()));
+                        store.nowMs(),
+                        subject.origin()));
     }
 
     /** Removes the written data unless it was sealed. Idempotent; blocks. */

@@ -244,7 +244,8 @@ public final class SalvageStore {
                 said.nodeId(),
                 host,
                 path,
-                said.atMs());
+                said.atMs(),
+                said.origin());
     }
 
     /** Deletes a salvage that {@link #list} returned. A crash at any step leaves no incomplete salvage. */

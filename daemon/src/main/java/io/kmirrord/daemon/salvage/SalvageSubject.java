@@ -3,6 +3,7 @@ package io.kmirrord.daemon.salvage;
 
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,8 @@ public record SalvageSubject(
         EffectId effect,
         SalvageReason reason,
         @Nullable String sourceClusterId,
-        long fromOffset) {
+        long fromOffset,
+        SalvageOrigin origin) {
 
     /** Name of the folder of the partition, below that of the mirror. */
     String folder() {

@@ -14,6 +14,7 @@ import io.kmirrord.daemon.salvage.SalvageStore;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statetopic.export.SalvageManifest;
 import java.io.File;
@@ -104,7 +105,7 @@ final class LargeSalvageTest {
     private CompletableFuture<Salvage.Saved> save(MirrorPartition partition, long bytes) {
         return salvage.save(
                 partition,
-                new Effect.Salvage(new EffectId(17, 1, 7), 0, bytes, SalvageReason.FULL_COPY),
+                new Effect.Salvage(new EffectId(17, 1, 7), 0, bytes, SalvageReason.FULL_COPY, SalvageOrigin.NONE),
                 "a",
                 new Cancellation());
     }
@@ -263,7 +264,8 @@ final class LargeSalvageTest {
                 ? salvage.measure(PARTITION, 0, cancellation)
                 : salvage.save(
                         PARTITION,
-                        new Effect.Salvage(new EffectId(17, 1, 7), 0, size(), SalvageReason.FULL_COPY),
+                        new Effect.Salvage(
+                                new EffectId(17, 1, 7), 0, size(), SalvageReason.FULL_COPY, SalvageOrigin.NONE),
                         "a",
                         cancellation);
         assertThatThrownBy(result::join).hasCauseInstanceOf(CancellationException.class);
@@ -277,7 +279,7 @@ final class LargeSalvageTest {
         assertThat(save(partition(1), size())).isNotDone();
         assertThat(salvage.save(
                         PARTITION,
-                        new Effect.Salvage(new EffectId(17, 1, 7), 0, 0, SalvageReason.REWIND),
+                        new Effect.Salvage(new EffectId(17, 1, 7), 0, 0, SalvageReason.REWIND, SalvageOrigin.NONE),
                         "a",
                         new Cancellation()))
                 .isCompletedWithValue(new Salvage.Saved(4, 4, size()));

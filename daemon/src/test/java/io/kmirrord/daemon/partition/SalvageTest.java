@@ -12,6 +12,7 @@ import io.kmirrord.daemon.salvage.SalvageStore;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statetopic.export.SalvageManifest;
@@ -77,7 +78,8 @@ final class SalvageTest {
     private Salvage.Saved save(long from) {
         return salvage.save(
                         PARTITION,
-                        new Effect.Salvage(new EffectId(17, 12, 7), from, BYTES, SalvageReason.ULE_RECOVERY),
+                        new Effect.Salvage(
+                                new EffectId(17, 12, 7), from, BYTES, SalvageReason.ULE_RECOVERY, SalvageOrigin.NONE),
                         "cluster-a",
                         new Cancellation())
                 .join();
@@ -122,7 +124,8 @@ final class SalvageTest {
         ExecutorService pool = Salvage.threads();
         Salvage pooled =
                 new Salvage(store, manifest -> reported.incrementAndGet(), new BridgeEffects(bridge), pool, pool);
-        Effect.Salvage effect = new Effect.Salvage(new EffectId(17, 12, 7), 70, BYTES, SalvageReason.ULE_RECOVERY);
+        Effect.Salvage effect =
+                new Effect.Salvage(new EffectId(17, 12, 7), 70, BYTES, SalvageReason.ULE_RECOVERY, SalvageOrigin.NONE);
         try {
             CompletableFuture.allOf(IntStream.range(0, 60)
                             .mapToObj(index ->
@@ -186,7 +189,8 @@ final class SalvageTest {
     @Test
     void aRetryReplacesTheSalvageThatItRepeats() throws IOException {
         save(60);
-        Effect.Salvage retry = new Effect.Salvage(new EffectId(17, 13, 20), 60, BYTES, SalvageReason.ULE_RECOVERY);
+        Effect.Salvage retry =
+                new Effect.Salvage(new EffectId(17, 13, 20), 60, BYTES, SalvageReason.ULE_RECOVERY, SalvageOrigin.NONE);
         salvage.save(PARTITION, retry, "cluster-a", new Cancellation()).join();
         assertThat(store.list()).extracting(kept -> kept.key().salvageId()).containsExactly("orders-0/17-13-20");
         assertThat(files()).hasSize(2);
@@ -196,7 +200,8 @@ final class SalvageTest {
     void aSalvageOfOtherRecordsOrOfAnotherGenerationStays() throws IOException {
         save(60);
         save(65);
-        Effect.Salvage later = new Effect.Salvage(new EffectId(18, 13, 20), 60, BYTES, SalvageReason.PREPARING);
+        Effect.Salvage later =
+                new Effect.Salvage(new EffectId(18, 13, 20), 60, BYTES, SalvageReason.PREPARING, SalvageOrigin.NONE);
         salvage.save(PARTITION, later, "cluster-a", new Cancellation()).join();
         assertThat(store.list()).hasSize(3);
     }

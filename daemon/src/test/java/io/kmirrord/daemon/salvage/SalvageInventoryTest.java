@@ -9,6 +9,7 @@ import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.protocol.Backoff;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -71,7 +72,8 @@ final class SalvageInventoryTest {
                 new EffectId(17, 12, step),
                 SalvageReason.PREPARING,
                 null,
-                60);
+                60,
+                SalvageOrigin.NONE);
         try (SalvageDraft draft = store.open(subject, 4)) {
             draft.append(ByteBuffer.wrap(new byte[] {1, 2, 3, 4}), 1, 1);
             return draft.seal(61);
@@ -98,7 +100,8 @@ final class SalvageInventoryTest {
                         nodeId,
                         "h",
                         "/x",
-                        1));
+                        1,
+                        SalvageOrigin.NONE));
     }
 
     private Map<RecordKey.Salvage, RecordValue.Salvage> seen() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statetopic.export.SalvageManifest;
 import java.io.IOException;
@@ -49,7 +50,8 @@ final class SalvageStoreTest {
                 new EffectId(17, 12, step),
                 SalvageReason.PREPARING,
                 "cluster-a",
-                60);
+                60,
+                SalvageOrigin.NONE);
     }
 
     private static ByteBuffer bytes(String text) {

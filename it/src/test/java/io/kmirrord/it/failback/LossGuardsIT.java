@@ -110,7 +110,9 @@ final class LossGuardsIT {
         Records.write(sites.east().cluster(), chained, 10, 10);
         sites.run(ExitCode.OK, "east delete upstream --yes");
         sites.west().offsets().admin().deleteTopics(List.of("chained")).all().get();
-        sites.run(ExitCode.OK, "west create chain --source east --topics chained --set replication.factor=2 --set nodes.ignored=3");
+        sites.run(
+                ExitCode.OK,
+                "west create chain --source east --topics chained --set replication.factor=2 --set nodes.ignored=3");
         sites.run(ExitCode.OK, "west start chain");
         awaitEnd(sites.west(), chained, GAP + 1_011);
 

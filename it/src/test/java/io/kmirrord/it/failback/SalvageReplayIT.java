@@ -299,7 +299,14 @@ final class SalvageReplayIT {
                         .out())
                 .contains("found no salvage of a failback", "left out 1 salvage");
 
-        run(ExitCode.OK, "--cluster west salvage prune east --older-than 1ms");
+        String table = run(ExitCode.OK, "--cluster west salvage list east --topics table -o json")
+                .json()
+                .at("/salvages/0/id")
+                .asText();
+        assertThat(run(ExitCode.OK, "--cluster west salvage prune east --older-than 1ms")
+                        .out())
+                .containsPattern("skipped .*" + table);
+        run(ExitCode.OK, "--cluster west salvage prune east " + table);
         assertThat(replay(ExitCode.PARTIAL, "late,table").path("unlistedPartitions"))
                 .map(JsonNode::asText)
                 .containsExactly("table-0");

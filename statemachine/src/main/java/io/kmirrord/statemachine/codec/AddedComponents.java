@@ -11,6 +11,7 @@ import io.kmirrord.statemachine.Gaps;
 import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Position;
+import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.verify.CopyDifference;
@@ -77,6 +78,7 @@ final class AddedComponents {
             new Added(Memory.class, "continuity", Continuity.NONE),
             new Added(Memory.class, "mayStartOver", false),
             new Added(Position.class, "lastBatch", ""),
+            new Added(RecordValue.Salvage.class, "origin", SalvageOrigin.NONE),
             // Not stored if null.
             new Added(DrillEnd.class, "rewind", null),
             new Added(Cuts.class, "stoppedEnd", 0),

@@ -4,6 +4,7 @@ package io.kmirrord.statemachine.view;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Rewind;
+import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.verify.VerifyPass;
 import java.util.List;
@@ -194,7 +195,8 @@ public sealed interface RecordValue
             int nodeId,
             String host,
             String path,
-            long atMs)
+            long atMs,
+            SalvageOrigin origin)
             implements RecordValue {}
 
     /**

@@ -4,6 +4,7 @@ package io.kmirrord.statemachine.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.codec.Decoded.Known;
 import io.kmirrord.statemachine.codec.Decoded.Unreadable;
@@ -93,7 +94,8 @@ final class RecordRulesTest {
                 4,
                 "host",
                 "/var/lib/kmirrord/salvage/1",
-                9_000);
+                9_000,
+                SalvageOrigin.NONE);
         assertThat(decode(new StateRecord(new RecordKey.Salvage("west", "orders-0/1"), salvage))
                         .toString())
                 .contains("topic is '../x'");

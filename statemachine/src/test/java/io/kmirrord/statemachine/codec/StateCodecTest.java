@@ -13,6 +13,7 @@ import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Touch;
@@ -191,7 +192,8 @@ final class StateCodecTest {
                                 4,
                                 "host-4",
                                 "/var/lib/kmirrord/salvage/west/orders-0/17-12-7.log",
-                                2_500)),
+                                2_500,
+                                SalvageOrigin.NONE)),
                 new StateRecord(
                         new RecordKey.Request("west", "r-7"),
                         new DaemonRequest.SalvagePruneRequest(4, List.of("orders-0/17-12-7"), 9_000)),

@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.StateName;
 import java.util.HashMap;
@@ -195,7 +196,24 @@ final class StateViewTest {
         return new StateRecord(
                 new RecordKey.Salvage(mirror, id),
                 new RecordValue.Salvage(
-                        "a", TOPIC, 0, 3, 7, SalvageReason.PREPARING, null, 5, 9, 1, 4, 99, 1, nodeId, "h", "/x", 1));
+                        "a",
+                        TOPIC,
+                        0,
+                        3,
+                        7,
+                        SalvageReason.PREPARING,
+                        null,
+                        5,
+                        9,
+                        1,
+                        4,
+                        99,
+                        1,
+                        nodeId,
+                        "h",
+                        "/x",
+                        1,
+                        SalvageOrigin.NONE));
     }
 
     @Test

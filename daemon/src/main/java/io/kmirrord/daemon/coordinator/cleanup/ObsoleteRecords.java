@@ -227,6 +227,7 @@ record ObsoleteRecords(
         // They can name the topics that a failover found missing.
         kept.addAll(history.firstSince(endedMs(), newest));
         Drills.last(operations()).ifPresent(key -> kept.add(key.operationId()));
+        kept.addAll(ofSalvages());
         for (StateRecord record : records) {
             if (record.key() instanceof RecordKey.Operation key
                     && record.value() instanceof RecordValue.Operation operation
@@ -239,6 +240,34 @@ record ObsoleteRecords(
             }
         }
 
+        return kept;
+    }
+
+    /** Returns the operations that show whether a listed salvage is still to be replayed: its replays, and the start of one without an origin. */
+    private Set<String> ofSalvages() {
+        Set<String> ids = new HashSet<>();
+        Set<Long> generations = new HashSet<>();
+        for (StateRecord record : records) {
+            if (record.key() instanceof RecordKey.Salvage key
+                    && record.value() instanceof RecordValue.Salvage salvage) {
+                ids.add(key.salvageId());
+                if (salvage.origin().command().isEmpty()) {
+                    generations.add(salvage.generation());
+                }
+            }
+        }
+        Set<String> kept = new HashSet<>();
+        for (StateRecord record : records) {
+            if (record.key() instanceof RecordKey.OperationOutcome key
+                    && record.value() instanceof RecordValue.Outcome outcome
+                    && outcome.details().keySet().stream().anyMatch(ids::contains)) {
+                kept.add(key.operationId());
+            } else if (record.key() instanceof RecordKey.Operation key
+                    && record.value() instanceof RecordValue.Operation operation
+                    && generations.contains(operation.atMs())) {
+                kept.add(key.operationId());
+            }
+        }
         return kept;
     }
 

@@ -8,6 +8,8 @@ import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.sync.configs.ConfigRefusal;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.SalvageOrigin;
+import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.ApiReceipts;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -224,6 +226,42 @@ final class StateCleanupTest {
         IntStream.range(20, 25).forEach(at -> operation("p" + at, "pause", at, "t-live", "t-old"));
         passTheDelay();
         assertThat(history()).containsOnly("op", "repeated", "p23", "p24");
+    }
+
+    @Test
+    void theHistoryKeepsTheStartAndTheReplayOfAListedSalvage() {
+        site.topic.put(
+                new RecordKey.Salvage("m", "t-live-0/12-1-1"),
+                new RecordValue.Salvage(
+                        "t-live",
+                        LIVE,
+                        0,
+                        12,
+                        1,
+                        SalvageReason.PREPARING,
+                        null,
+                        0,
+                        1,
+                        1,
+                        1,
+                        1,
+                        1,
+                        1,
+                        "h",
+                        "/f",
+                        12,
+                        SalvageOrigin.NONE));
+        operation("failback", "start", 12, "t-live");
+        for (String id : List.of("t-live-0/12-1-1", "t-live-0/11-1-1")) {
+            String name = id.contains("/12") ? "listed" : "pruned";
+            operation(name, "salvage replay", 13, "t-live");
+            site.topic.put(
+                    new RecordKey.OperationOutcome("m", name),
+                    new RecordValue.Outcome(true, "", -1, 13, Map.of(id, "1 record")));
+        }
+        IntStream.range(20, 25).forEach(at -> operation("p" + at, "pause", at, "t-live"));
+        passTheDelay();
+        assertThat(history()).containsOnly("failback", "listed", "p23", "p24");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Touch;
@@ -99,7 +100,8 @@ final class GroupsFixture {
                         1,
                         "host",
                         "/salvage",
-                        0));
+                        0,
+                        SalvageOrigin.NONE));
     }
 
     /** Returns a group sync. */
