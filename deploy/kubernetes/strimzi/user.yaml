@@ -19,8 +19,8 @@ spec:
       - resource: {type: transactionalId, name: kmirrord-__mirror_state-, patternType: prefix}
         operations: [Write]
       - resource: {type: topic, name: orders, patternType: prefix}
-        operations: [Read, Alter, DescribeConfigs, AlterConfigs]
+        operations: [Read, Alter, AlterConfigs]
       - resource: {type: group, name: "*"}
-        operations: [Read, DescribeConfigs, AlterConfigs]
+        operations: [Read, AlterConfigs]
       - resource: {type: cluster}
-        operations: [Describe, DescribeConfigs, Alter]
+        operations: [Alter, DescribeConfigs]

@@ -3,6 +3,7 @@ package io.kmirrord.daemon;
 
 import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.daemon.check.DaemonPermissions;
 import io.kmirrord.daemon.check.SourceChecks;
 import io.kmirrord.daemon.config.DaemonConfig;
 import io.kmirrord.daemon.dispatch.NodeRequests;
@@ -34,6 +35,7 @@ import io.kmirrord.statetopic.ProgressWriter;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateWriter;
 import io.kmirrord.statetopic.client.StateClients;
+import io.kmirrord.statetopic.permission.KafkaAuthorizer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -125,7 +127,11 @@ final class RunningDaemon implements AutoCloseable {
         topic.listen(engine);
         status.bridgeState(coordination::bridgeState);
         status.running(topic, engine::statuses, coordination::ownership, profiles::certificates);
-        new SourceChecks(sources, coordination.starts(), config.destination().stateTopic(), System::currentTimeMillis)
+        new SourceChecks(
+                        sources,
+                        coordination.starts(),
+                        new DaemonPermissions(config.destination().state(), new KafkaAuthorizer()),
+                        System::currentTimeMillis)
                 .start(requests);
         HoldService.start(requests, coordination.controller(), config.runtime().backoff(), System::currentTimeMillis);
         rpo = startRpo(

@@ -6,6 +6,7 @@ import static io.kmirrord.deploy.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.testkit.cluster.ApplicationJars;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaVersion;
@@ -16,6 +17,7 @@ import io.kmirrord.testkit.mirror.Bridges;
 import io.kmirrord.testkit.process.FreePorts;
 import io.kmirrord.testkit.process.SupervisedProcess;
 import io.kmirrord.testkit.security.AclCommands;
+import io.kmirrord.testkit.security.SiteAcls;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -76,11 +78,12 @@ final class OAuthLifeCycleIT {
         }
 
         void prepare(Side peer) throws Exception {
-            List<AclBinding> acls = new ArrayList<>(AclCommands.resource("destination-rights.txt"));
-            acls.addAll(AclCommands.resource("source-rights.txt"));
+            List<AclBinding> acls = new ArrayList<>(SiteAcls.ORDERS.application("app"));
+            acls.addAll(SiteAcls.ORDERS.of("kmirrord", Role.DAEMON));
+            acls.addAll(SiteAcls.ORDERS.of("mirror", Role.MIRROR));
+            acls.addAll(SiteAcls.ORDERS.of("mirror-operator", Role.OPERATOR, Role.RECOVERY));
+            acls.addAll(SiteAcls.ORDERS.of("mirror-viewer", Role.VIEWER));
             acls.addAll(AclCommands.parse("""
-                    acl --allow-principal User:mirror-operator --operation Describe --cluster
-                    acl --allow-principal User:mirror-operator --operation Describe --group '*'
                     acl --allow-principal User:team --operation Alter --resource-pattern-type prefixed --topic __mirror_acl.
                     acl --allow-principal User:team --operation Alter --topic orders-eu
                     """));

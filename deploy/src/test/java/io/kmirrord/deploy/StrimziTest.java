@@ -4,7 +4,8 @@ package io.kmirrord.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kmirrord.testkit.security.AclCommands;
+import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.testkit.security.SiteAcls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,13 +25,9 @@ final class StrimziTest {
     /** A permission that only kafka-acls.sh grants would last until the next reconciliation. */
     @Test
     void theKafkaUserDeclaresEveryPermissionOfTheDaemons() throws IOException {
-        String guide =
-                Files.readString(Path.of("..", "docs", "deploy", "security.md")).replace("orders-", "orders");
         assertThat(Strimzi.acls(resource("user.yaml", "KafkaUser", "kmirrord")))
                 .isNotEmpty()
-                .containsExactlyInAnyOrderElementsOf(AclCommands.parse(guide).stream()
-                        .filter(acl -> acl.entry().principal().equals("User:kmirrord"))
-                        .toList());
+                .containsExactlyInAnyOrderElementsOf(new SiteAcls(List.of("orders")).of("kmirrord", Role.DAEMON));
     }
 
     @Test

@@ -2,6 +2,7 @@
 package io.kmirrord.cli.cluster;
 
 import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.permission.Authorizer;
 import java.time.Clock;
 
 /** Opens the destination. Stateless. */
@@ -31,4 +32,7 @@ public interface Destinations {
      * @throws io.kmirrord.cli.io.CliException BAD_CLIENT_CONFIG
      */
     TopicLookup topics(StateTopicConfig config);
+
+    /** Returns what tests the caller's permissions on a cluster. */
+    Authorizer authorizer();
 }

@@ -6,6 +6,8 @@ import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.client.StateClients;
 import io.kmirrord.statetopic.kafka.ConnectionCheck;
+import io.kmirrord.statetopic.permission.Authorizer;
+import io.kmirrord.statetopic.permission.KafkaAuthorizer;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -41,6 +43,11 @@ public record KafkaDestinations(Consumer<String> notes) implements Destinations 
     @Override
     public TopicLookup topics(StateTopicConfig config) {
         return new AdminTopics(config);
+    }
+
+    @Override
+    public Authorizer authorizer() {
+        return new KafkaAuthorizer();
     }
 
     private Destination open(Supplier<CompletableFuture<StateTopic>> open, StateTopicConfig config, Clock clock) {

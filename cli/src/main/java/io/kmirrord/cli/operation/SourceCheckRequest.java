@@ -5,8 +5,10 @@ import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.plan.CheckPlan;
 import io.kmirrord.cli.report.CheckReport;
+import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.CheckOutcome;
+import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -21,14 +23,15 @@ import java.util.stream.Stream;
 /**
  * Has every daemon beside a broker check a mirror's source, and waits for all of them. For one thread.
  *
+ * @param permissions receives the permissions that the daemons lack
  * @param advises whether it warns about the order of topics, which a readiness report does itself
  */
-public record SourceCheckRequest(Invocation call, Duration timeout, boolean advises) {
+public record SourceCheckRequest(Invocation call, Duration timeout, PermissionCheck permissions, boolean advises) {
     private static final CheckOutcome.Start NOT_TESTED =
             new CheckOutcome.Accepted("the destination was not tested, because a daemon runs an earlier release", "");
 
-    public SourceCheckRequest(Invocation call, Duration timeout) {
-        this(call, timeout, true);
+    public SourceCheckRequest(Invocation call, Duration timeout, PermissionCheck permissions) {
+        this(call, timeout, permissions, true);
     }
 
     /** Like the other overload, but checks only the source. */
@@ -64,12 +67,17 @@ public record SourceCheckRequest(Invocation call, Duration timeout, boolean advi
             RecordValue.Outcome outcome = outcomes.get(node);
             if (outcome == null) {
                 rows.add(silent(destination, node, host));
+                permissions.addSilentDaemon();
             } else {
                 responses.add(CheckOutcome.of(outcome.details()));
                 rows.addAll(CheckReport.rows(node, host, outcome));
+                if (heartbeat != null && !DaemonSupport.has(heartbeat, Capability.PERMISSION_CHECK)) {
+                    permissions.addOlderDaemon();
+                }
             }
         }
-        CheckReport report = new CheckReport(plan.mirror(), rows);
+        responses.forEach(response -> permissions.add(response.permissions()));
+        CheckReport report = new CheckReport(plan.mirror(), rows, null, permissions.report(), false);
         String order = responses.stream()
                 .map(CheckOutcome::orderAdvice)
                 .filter(advice -> !advice.isEmpty())

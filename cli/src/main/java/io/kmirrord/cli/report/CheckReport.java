@@ -28,14 +28,16 @@ public record CheckReport(
         String mirror,
         List<Row> results,
         @Nullable ReadinessReport readiness,
-        @JsonIgnore boolean strict) implements Report {
+        PermissionReport permissions,
+        @JsonIgnore boolean strict)
+        implements Report {
     /** Of a 40-line screen; the rest is for notes on stderr. */
     private static final int SCREEN_LINES = 38;
 
     private static final int SHOWN_ROWS = 6;
 
     public CheckReport(String mirror, List<Row> results) {
-        this(mirror, results, null, false);
+        this(mirror, results, null, PermissionReport.NONE, false);
     }
 
     /**
@@ -96,15 +98,25 @@ public record CheckReport(
         return !results.isEmpty() && results.stream().allMatch(Row::ok);
     }
 
+    /** Returns why the check does not pass, as a clause. */
+    public String failure() {
+        return isOk() ? "the daemons lack a required permission" : "at least one daemon failed the source check";
+    }
+
+    /** Returns whether every node can use the source, and has the permissions that it requires on its own cluster. */
+    public boolean passes() {
+        return isOk() && !permissions.stopsDaemons();
+    }
+
     @Override
     public int exitCode() {
-        return isOk() && (!strict || (readiness != null && readiness.ready())) ? ExitCode.OK : ExitCode.PARTIAL;
+        return passes() && (!strict || (readiness != null && readiness.ready())) ? ExitCode.OK : ExitCode.PARTIAL;
     }
 
     public String summary() {
         var nodes = nodes(results.stream());
         return "check " + mirror + ": " + nodes(results.stream().filter(Row::ok)) + " of " + Plural.of(nodes, "daemon")
-                + " can use the source";
+                + " can use the source" + (permissions.stopsDaemons() ? ", but required permissions are missing" : "");
     }
 
     private static long nodes(Stream<Row> rows) {
@@ -123,6 +135,7 @@ public record CheckReport(
         if (readiness != null) {
             lines.addAll(new ReadinessText(mirror, readiness, all).lines(SCREEN_LINES - lines.size()));
         }
+        lines.addAll(permissions.lines());
         return String.join(System.lineSeparator(), lines);
     }
 

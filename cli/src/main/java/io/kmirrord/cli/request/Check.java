@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.request;
 
+import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.PermissionCheck;
 import io.kmirrord.cli.operation.mirror.MirrorQueries;
+import io.kmirrord.cli.plan.CheckPlan;
 import io.kmirrord.cli.report.Report;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 
 /** A request to test the source and the readiness for a disaster. */
 public record Check(Duration timeout, boolean strict) implements Request<Report> {
@@ -25,6 +30,9 @@ public record Check(Duration timeout, boolean strict) implements Request<Report>
 
     @Override
     public Report run(Invocation call, LazyState state, Consent consent) {
-        return new MirrorQueries(call).check(state.get(), timeout, strict);
+        // The mirror's definition is unknown to a caller that cannot read the state topic.
+        CheckPlan unknown = new CheckPlan(call.mirror(), Map.of(), List.of(), List.of());
+        Destination destination = PermissionCheck.of(call, unknown, List.of()).explaining(state::get);
+        return new MirrorQueries(call).check(destination, timeout, strict);
     }
 }

@@ -16,6 +16,7 @@ import io.kmirrord.cli.verb.Context;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.permission.Authorizer;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Clock;
@@ -78,6 +79,8 @@ public final class FakeCluster {
     public final Map<String, Integer> minInSync = new HashMap<>();
     /** The effective configs of the topics for which they can be read. */
     public final Map<String, Map<String, String>> configs = new HashMap<>();
+    /** Evaluates the caller's permissions on this cluster and the others. */
+    public final FakeAuthorizer authorizer = new FakeAuthorizer();
     /** The running brokers. */
     public Set<Integer> brokers = Set.of(1, 2);
 
@@ -206,6 +209,11 @@ public final class FakeCluster {
         @Override
         public TopicLookup topics(StateTopicConfig config) {
             return at(config).new Topics();
+        }
+
+        @Override
+        public Authorizer authorizer() {
+            return authorizer;
         }
 
         private void reach() {

@@ -10,6 +10,7 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.plan.FromScratch;
 import io.kmirrord.cli.report.CheckReport;
 import io.kmirrord.cli.report.ErrorReport;
+import io.kmirrord.cli.report.PermissionReport;
 import io.kmirrord.cli.report.ReadinessReport;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.RefusalCode;
@@ -17,6 +18,7 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.codec.OutcomeParts;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.ComparisonCode;
@@ -263,8 +265,15 @@ final class TeamReasonsTest extends ApiFixture {
                 .resolvedBy(
                         List.of(new ReadinessItem.Step(ReadinessItem.Place.SOURCE, QUOTE)),
                         Map.of("acls.include", "auditors", "acls.sync.enabled", "true"));
+        PermissionReport.Missing grant = new PermissionReport.Missing(
+                Role.DAEMON, "User:auditors", PermissionReport.Need.REQUIRED, List.of(), "topic unmirrored", QUOTE);
         CheckReport report = new CheckReport(
-                "west", List.of(), ReadinessReport.of("west", Map.of(Precaution.HEALTH, item), false), false);
+                "west",
+                List.of(),
+                ReadinessReport.of("west", Map.of(Precaution.HEALTH, item), false),
+                new PermissionReport(
+                        List.of(new PermissionReport.ClusterGrants("east", List.of(grant))), List.of(QUOTE)),
+                false);
         Visibility visible = new Visibility(Set.of("west"), Set.of("orders"), Set.of("west"), Set.of());
 
         assertThat(new Disclosure(visible, "west", true).apply(report).toString())

@@ -206,7 +206,10 @@ final class ReadinessCommandTest {
     void anUnreadableItemIsUnknown(String stored) {
         damagedDetails.put("users", stored);
         assertThat(check(ExitCode.OK, ExitCode.PARTIAL))
-                .contains("users (unknown)", "1 unknown, 17 ready", Risk.NOT_REPORTED.text());
+                .contains(
+                        "users (unknown)",
+                        "1 unknown, " + (Precaution.values().length - 1) + " ready",
+                        Risk.NOT_REPORTED.text());
     }
 
     @Test

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.check;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.CheckOutcome;
+import io.kmirrord.statemachine.view.PermissionOutcome;
 import io.kmirrord.statemachine.view.SourceProblem;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -24,10 +25,15 @@ final class Findings {
 
     private String orderAdvice = "";
     private String summary = "";
+    private PermissionOutcome permissions = PermissionOutcome.NONE;
 
     /** Sets the summary that is shown if there is no problem. */
     void summary(String text) {
         summary = text;
+    }
+
+    void permissions(PermissionOutcome tested) {
+        permissions = tested;
     }
 
     void adviseOrder(String text) {
@@ -35,7 +41,7 @@ final class Findings {
     }
 
     CheckOutcome response(Optional<CheckOutcome.Start> start) {
-        return new CheckOutcome(problems(), orderAdvice, start);
+        return new CheckOutcome(problems(), orderAdvice, start, permissions);
     }
 
     void add(String what, String problem, String remedy) {

@@ -10,6 +10,7 @@ import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.source.SourceView;
 import io.kmirrord.daemon.source.SourceViews;
 import io.kmirrord.daemon.source.profile.ProfileException;
+import io.kmirrord.daemon.source.profile.SourceProfile;
 import io.kmirrord.daemon.sync.acls.AclAnswer;
 import io.kmirrord.daemon.sync.acls.AclRefusal;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
@@ -31,6 +32,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -56,24 +58,23 @@ final class SourceCheck {
     private static final String GROUP_OFFSETS = "__consumer_offsets";
 
     private final SourceClients sources;
-    private final String stateTopic;
+    private final DaemonPermissions permissions;
     private final MirrorSettings settings;
     private final TopicPatterns includes;
     private final TopicPatterns excludes;
     private final Findings findings = new Findings();
+    private final Set<String> selectedTopics = new HashSet<>();
+    private final Set<String> selectedGroups = new HashSet<>();
 
-    /**
-     * @param stateTopic name of the state topic, the same on the source
-     * @param includes topics that the mirror selects; empty: none are tried
-     */
+    /** @param includes topics that the mirror selects; empty: none are tried */
     SourceCheck(
             SourceClients sources,
-            String stateTopic,
+            DaemonPermissions permissions,
             MirrorSettings settings,
             TopicPatterns includes,
             TopicPatterns excludes) {
         this.sources = sources;
-        this.stateTopic = stateTopic;
+        this.permissions = permissions;
         this.settings = settings;
         this.includes = includes;
         this.excludes = excludes;
@@ -83,13 +84,22 @@ final class SourceCheck {
      * Tries all requests; the failure of one does not prevent the others.
      *
      * @param clusterId of the source that the mirror was started with, null before its first start
+     * @param running the topics that the mirror replicates, which the source hides if a permission was revoked
      * @param passed runs if nothing failed, while the connection is open
      */
-    Findings run(String mirror, @Nullable String clusterId, BiConsumer<SourceListing, SourceAdmin> passed) {
+    Findings run(
+            String mirror,
+            @Nullable String clusterId,
+            Set<String> running,
+            BiConsumer<SourceListing, SourceAdmin> passed) {
+        selectedTopics.addAll(running);
+        Optional<SourceProfile> connected = Optional.empty();
         try (SourceConnection connection = sources.open(mirror, settings.source(), clusterId)) {
             connection.retryAuthentication();
             ClusterMetadata answer = await(connection.client().metadata(TopicSelection.all()));
-            List<ClusterMetadata.Topic> topics = topics(mirror, connection, answer);
+            connected = Optional.of(connection.profile());
+            String stateTopic = permissions.stateTopicOf(connection.profile());
+            List<ClusterMetadata.Topic> topics = topics(mirror, stateTopic, connection, answer);
             Set<String> names = new TreeSet<>();
             topics.forEach(topic -> names.add(String.valueOf(topic.name())));
             new BrokerCheck(connection.client(), findings).run(topics);
@@ -114,6 +124,15 @@ final class SourceCheck {
         } catch (RuntimeException e) {
             failed("connection", e);
         }
+        List<String> patterns = includes.texts().stream()
+                .filter(pattern ->
+                        !excludes.texts().contains(pattern) && !(Names.isTopic(pattern) && excludes.matches(pattern)))
+                .toList();
+        findings.permissions(permissions.test(
+                mirror,
+                settings,
+                new DaemonPermissions.Selection(patterns, selectedTopics, selectedGroups),
+                connected));
         return findings;
     }
 
@@ -133,7 +152,8 @@ final class SourceCheck {
     }
 
     /** Returns the topics to try: the mirror's, and the source's state topic. */
-    private List<ClusterMetadata.Topic> topics(String mirror, SourceConnection connection, ClusterMetadata answer) {
+    private List<ClusterMetadata.Topic> topics(
+            String mirror, String stateTopic, SourceConnection connection, ClusterMetadata answer) {
         List<ClusterMetadata.Topic> tried = new ArrayList<>();
         Map<String, String> refused = new TreeMap<>();
         Set<String> seen = new HashSet<>();
@@ -151,8 +171,11 @@ final class SourceCheck {
             String refusal = connection.profile().policy().refusal(name);
             if (refusal != null) {
                 refused.put(name, refusal);
-            } else if (canStart(name, view) && tried.size() < MOST_TOPICS) {
-                tried.add(topic);
+            } else if (canStart(name, view)) {
+                selectedTopics.add(name);
+                if (tried.size() < MOST_TOPICS) {
+                    tried.add(topic);
+                }
             }
         }
         for (String literal : includes.literals()) {
@@ -271,6 +294,9 @@ final class SourceCheck {
                         "check the source's brokers, then retry");
             }
             list.hidden().forEach(entry -> findings.add("groups " + entry, GroupList.HIDDEN, GroupList.HIDDEN_REMEDY));
+            if (list.hidden().isEmpty()) {
+                selectedGroups.addAll(scope.of(list));
+            }
             // DESCRIBE on the cluster lists groups whose offsets the principal cannot read.
             Set<String> tried =
                     scope.of(list).stream().sorted().limit(MOST_GROUPS).collect(Collectors.toSet());

@@ -6,18 +6,22 @@ import io.kmirrord.daemon.partition.SourceClients;
 import io.kmirrord.daemon.shard.TaskThread;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statemachine.view.CheckOutcome;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.BadPatternException;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +31,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param nowMs wall clock
  */
-public record SourceChecks(SourceClients sources, Starts starts, String stateTopic, LongSupplier nowMs) {
+public record SourceChecks(SourceClients sources, Starts starts, DaemonPermissions permissions, LongSupplier nowMs) {
     private static final Logger LOG = LoggerFactory.getLogger(SourceChecks.class);
     private static final String UNWRITTEN = "mirror {}: failed to write the outcome of a check: {}";
 
@@ -45,14 +49,21 @@ public record SourceChecks(SourceClients sources, Starts starts, String stateTop
             String clusterId = view.mirror(key.mirror())
                     .map(RecordValue.Mirror::sourceClusterId)
                     .orElse(null);
-            return () -> Optional.of(answer(key, request, clusterId));
+            Set<String> running = view.topics(key.mirror()).values().stream()
+                    .filter(topic -> topic.state() != Desired.STOPPED)
+                    .map(StateView.DesiredTopic::topic)
+                    .collect(Collectors.toSet());
+            return () -> Optional.of(answer(key, request, clusterId, running));
         });
     }
 
     private RecordValue.Outcome answer(
-            RecordKey.Request key, DaemonRequest.CheckRequest request, @Nullable String clusterId) {
+            RecordKey.Request key,
+            DaemonRequest.CheckRequest request,
+            @Nullable String clusterId,
+            Set<String> running) {
         AtomicReference<CheckOutcome.Start> start = new AtomicReference<>();
-        Findings findings = check(key.mirror(), request, clusterId, (listing, admin) -> {
+        Findings findings = check(key.mirror(), request, clusterId, running, (listing, admin) -> {
             if (request.start()) {
                 start.set(starts.check(key, request, listing, admin));
             }
@@ -68,15 +79,16 @@ public record SourceChecks(SourceClients sources, Starts starts, String stateTop
             String mirror,
             DaemonRequest.CheckRequest request,
             @Nullable String clusterId,
+            Set<String> running,
             BiConsumer<SourceListing, SourceAdmin> passed) {
         try {
             return new SourceCheck(
                             sources,
-                            stateTopic,
+                            permissions,
                             MirrorSettings.parse(request.config()),
                             TopicPatterns.parse(request.includes()),
                             TopicPatterns.parse(request.excludes()))
-                    .run(mirror, clusterId, passed);
+                    .run(mirror, clusterId, running, passed);
         } catch (SettingsException | BadPatternException e) {
             Findings findings = new Findings();
             findings.add(

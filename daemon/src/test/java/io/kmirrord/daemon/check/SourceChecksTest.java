@@ -16,10 +16,15 @@ import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.permission.AclList;
+import io.kmirrord.statemachine.permission.Grant;
 import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statemachine.view.CheckOutcome;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.permission.Authorizer;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +34,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -52,10 +59,24 @@ final class SourceChecksTest {
             (key, request, listing, admin) -> {
                 throw new AssertionError("a start was checked although the source failed");
             },
-            "__mirror_state",
+            new DaemonPermissions(StateTopicConfig.of("east:9092"), new Destination()),
             () -> NOW_MS);
 
     private volatile @Nullable String expectedCluster;
+
+    private volatile Predicate<Grant> isDenied = test -> false;
+
+    private final class Destination implements Authorizer {
+        @Override
+        public Optional<Set<Grant>> denied(Map<String, Object> client, Set<Grant> tests) {
+            return Optional.of(tests.stream().filter(isDenied).collect(Collectors.toSet()));
+        }
+
+        @Override
+        public Optional<AclList> topicAcls(Map<String, Object> client) {
+            return Optional.empty();
+        }
+    }
 
     /** West has no profile on this host; others are named by their address. */
     private final class Sources implements SourceClients {
@@ -121,6 +142,19 @@ final class SourceChecksTest {
         assertThat(answer("bad").details().get("settings")).contains("profile name '../west'");
         assertThat(isAnswered("other")).isFalse();
         assertThat(isAnswered("late")).isFalse();
+    }
+
+    @Test
+    void thePermissionsOnTheDestinationAreTestedEvenIfTheSourceIsUnusable() {
+        isDenied = test -> test.resource().name().equals("orders");
+        listen();
+        ask("r", 3, "source.profile", "west", 2_000);
+        CheckOutcome outcome = CheckOutcome.of(answer("r").details());
+        assertThat(outcome.problems()).containsOnlyKeys("source profile");
+        assertThat(outcome.permissions().missing())
+                .extracting(missing -> missing.role() + " " + missing.principal() + ": "
+                        + missing.grant().text())
+                .containsExactly("DAEMON User:ANONYMOUS: READ, ALTER and ALTER_CONFIGS on topic orders");
     }
 
     @Test

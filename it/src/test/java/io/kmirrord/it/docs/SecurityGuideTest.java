@@ -3,77 +3,116 @@ package io.kmirrord.it.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.testkit.security.AclCommands;
+import io.kmirrord.statemachine.permission.Feature;
+import io.kmirrord.statemachine.permission.Operation;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.statemachine.permission.Scope;
+import io.kmirrord.statemachine.permission.Target;
+import io.kmirrord.statetopic.TopicPatterns;
+import io.kmirrord.testkit.junit.Golden;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.acl.AclBinding;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** The commands and the table of the security guide list the permissions that the demo and the permission tests use. */
+/** Writes the tables and commands of the security guide from the table of permissions. */
 final class SecurityGuideTest {
-    private static final Path GUIDE =
-            Path.of("../docs/deploy/security.md").toAbsolutePath().normalize();
-    private static final Map<String, String> ROLES = Map.of(
-            "User:kmirrord", "daemons",
-            "User:mirror-operator", "operators",
-            "User:mirror-viewer", "viewers");
+    private static final Path DOCS = Path.of("..", "docs");
+    private static final String TOPICS = "orders.*";
+    private static final Scope EXAMPLE = Scope.of(List.of(TOPICS), List.of(".*"), Feature.defaults());
+    private static final Map<Role, String> USERS = Map.of(
+            Role.DAEMON, "kmirrord",
+            Role.MIRROR, "mirror",
+            Role.OPERATOR, "mirror-operator",
+            Role.VIEWER, "mirror-viewer",
+            Role.RECOVERY, "mirror-recovery");
 
-    private static String section(String title) throws IOException {
-        String guide = Files.readString(GUIDE);
-        int from = guide.indexOf("\n" + title + "\n");
-        assertThat(from).as(title + " in " + GUIDE).isNotNegative();
-        int to = guide.indexOf("\n#", from + title.length());
-        return guide.substring(from, to < 0 ? guide.length() : to);
+    @ParameterizedTest
+    @EnumSource(Role.class)
+    void theGuideListsThePermissionsOfEachRole(Role role) throws IOException {
+        String name = role.name().toLowerCase(Locale.ROOT);
+        Golden.checkPart(
+                DOCS.resolve("deploy/security.md"),
+                "<!-- " + name + ": written by SecurityGuideTest -->\n",
+                "<!-- end of " + name + " -->\n",
+                table(role) + "\n" + commands(EXAMPLE, role) + "\n");
     }
 
     @Test
-    void theCommandsAreThoseThatAreTested() throws IOException {
-        assertThat(AclCommands.parse(section("### At the destination")))
-                .isEqualTo(AclCommands.resource("destination-rights.txt"))
-                .isNotEmpty();
-        assertThat(AclCommands.parse(section("### At the source")))
-                .isEqualTo(AclCommands.resource("source-rights.txt"))
-                .isNotEmpty();
+    void theGuideToConsistentFailoverGrantsWhatThatFeatureAdds() throws IOException {
+        Scope scope = Scope.of(List.of(TOPICS), List.of(".*"), Set.of(Feature.CONSISTENT_FAILOVER));
+        assertThat(Files.readString(DOCS.resolve("protect/consistent-failover.md")))
+                .contains(commands(scope, Role.MIRROR), commands(scope, Role.DAEMON));
     }
 
     @Test
-    void theTableHasTheSamePermissions() throws IOException {
-        Set<String> rows = new TreeSet<>();
-        section("### At the destination")
-                .lines()
-                .filter(line -> line.startsWith("| ") && !line.startsWith("| operation "))
-                .map(line -> line.split(" ?\\| ?", -1))
-                .forEach(cells -> addRow(rows, cells));
-        Set<String> rights = AclCommands.resource("destination-rights.txt").stream()
-                .filter(acl -> ROLES.containsKey(acl.entry().principal()))
-                .map(acl ->
-                        ROLES.get(acl.entry().principal()) + " " + acl.entry().operation() + " " + resource(acl))
-                .collect(Collectors.toCollection(TreeSet::new));
-        assertThat(rows).isEqualTo(rights);
+    void theExamplesOfTheManualFitTogether() throws IOException {
+        assertThat(Files.readString(DOCS.resolve("deploy/sources.md")))
+                .contains("sasl.username=" + USERS.get(Role.MIRROR) + "\n", "topics=" + TOPICS + "\n");
+        assertThat(Files.readString(DOCS.resolve("start/first-mirror.md"))).contains("--topics orders\n");
+        assertThat(TopicPatterns.parse(List.of(TOPICS)).matches("orders")).isTrue();
     }
 
-    private static void addRow(Set<String> rows, String[] cells) {
-        for (String role : cells[3].split(", ", -1)) {
-            for (String operation : cells[1].split(", ", -1)) {
-                for (String resource : cells[2].split(", ", -1)) {
-                    rows.add(role + " " + operation + " " + resource);
+    private static String commands(Scope scope, Role role) {
+        return Permission.grants(scope, role).stream()
+                .map(grant -> "    acl " + grant.options("User:" + USERS.get(role)) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private static String table(Role role) {
+        StringBuilder table = new StringBuilder("| resource | operations | needed | purpose |\n|---|---|---|---|\n");
+        for (Feature feature : Feature.values()) {
+            for (Target target : Target.values()) {
+                Set<Operation> operations = EnumSet.noneOf(Operation.class);
+                Set<String> purposes = new LinkedHashSet<>();
+                for (Permission permission : Permission.values()) {
+                    for (Permission.Use use : permission.uses()) {
+                        if (permission.target() == target && use.role() == role && use.feature() == feature) {
+                            operations.add(permission.operation());
+                            purposes.add(use.purpose());
+                        }
+                    }
+                }
+                if (!operations.isEmpty()) {
+                    table.append("| %s | %s | %s | %s |\n"
+                            .formatted(
+                                    resource(target),
+                                    operations.stream().map(Operation::name).collect(Collectors.joining(", ")),
+                                    needed(feature),
+                                    String.join("; ", purposes)));
                 }
             }
         }
+        return table.toString();
     }
 
-    private static String resource(AclBinding acl) {
-        String name = "`" + acl.pattern().name() + "`";
-        return switch (acl.pattern().resourceType()) {
-            case CLUSTER -> "the cluster";
-            case GROUP -> "groups that are synced";
-            case TRANSACTIONAL_ID -> "transactional ids that begin with " + name;
-            default -> name.startsWith("`__") ? name : "mirror topics";
+    private static String resource(Target target) {
+        return switch (target) {
+            case TOPICS -> "mirrored topics";
+            case RECOVERED_TOPICS -> "topics `TOPIC" + Scope.RECOVERED + "`";
+            case GROUPS -> "synced groups";
+            default -> EXAMPLE.resources(target).get(0).text().replaceAll("\\S*__\\S+", "`$0`");
+        };
+    }
+
+    private static String needed(Feature feature) {
+        return switch (feature) {
+            case BASIC -> "always";
+            case GROUP_SYNC -> "for the group sync";
+            case ACL_SYNC -> "for the ACL sync";
+            case CONSISTENT_FAILOVER -> "for consistent failover";
+            case GROUP_CONFIGS, SAFEGUARDS -> "recommended";
+            case ON_DEMAND -> "on demand";
         };
     }
 }

@@ -9,6 +9,7 @@ import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.permissions.ServedApi.Reply;
 import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecoveryCause;
@@ -20,6 +21,7 @@ import io.kmirrord.statetopic.StateWriter;
 import io.kmirrord.statetopic.client.StateClients;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
+import io.kmirrord.testkit.security.SiteAcls;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -85,6 +87,10 @@ final class ApiServersIT {
             operator("create", team, "--source", "west", "--topics", "orders-" + team);
             operator("start", team, "--timeout", "3m");
         }
+        // The servers must then find a broad ACL by testing their callers.
+        east.acls()
+                .take(SiteAcls.bindings(SecuredDestination.OPERATOR, List.of(Permission.DESCRIBE_CLUSTER.onCluster()))
+                        .get(0));
         Path file = Files.writeString(
                 CLUSTERS.dir().resolve("clusters.properties"), east.definition(SecuredDestination.OPERATOR));
         one = CLUSTERS.manage(

@@ -6,9 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Records;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
-import io.kmirrord.testkit.security.AclCommands;
+import io.kmirrord.testkit.security.SiteAcls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,8 +65,13 @@ class CommandPermissionsIT {
     }
 
     private static Stream<AclBinding> rightsOfPeople() {
-        return AclCommands.resource("destination-rights.txt").stream()
-                .filter(right -> right.entry().principal().startsWith("User:mirror-"));
+        return Stream.concat(
+                        SiteAcls.ORDERS.of(SecuredDestination.OPERATOR, Role.OPERATOR).stream(),
+                        SiteAcls.ORDERS.of(SecuredDestination.VIEWER, Role.VIEWER).stream())
+                // The others serve the plans, and only check names them.
+                .filter(right -> right.pattern().name().startsWith("__")
+                        || (right.pattern().resourceType() == ResourceType.TOPIC
+                                && right.entry().operation() == AclOperation.DESCRIBE));
     }
 
     @ParameterizedTest
@@ -105,17 +111,18 @@ class CommandPermissionsIT {
                 new KafkaConsumer<>(client, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.subscribe(List.of(TOPIC));
             assertThat(consumer.poll(Duration.ofMinutes(2))).isNotEmpty();
+            here.acls().take(toDescribe(ResourceType.CLUSTER, "kafka-cluster"), toDescribe(ResourceType.GROUP, "*"));
             operate(ExitCode.OK, "failover west --drill --yes");
             source.node(1).kill();
 
             assertThat(operate(ExitCode.OK, "end-drill west --dry-run").out())
                     .contains("the active groups cannot be listed");
 
-            allowOperatorToDescribe(ResourceType.CLUSTER, "kafka-cluster");
+            here.acls().put(toDescribe(ResourceType.CLUSTER, "kafka-cluster"));
             assertThat(operate(ExitCode.OK, "end-drill west --dry-run").out())
                     .contains("the active groups cannot be listed");
 
-            allowOperatorToDescribe(ResourceType.GROUP, "*");
+            here.acls().put(toDescribe(ResourceType.GROUP, "*"));
             assertThat(operate(ExitCode.REFUSED, "end-drill west --yes").err())
                     .contains("readers", "--confirm-consumers");
         }
@@ -133,15 +140,11 @@ class CommandPermissionsIT {
         return result;
     }
 
-    private static void allowOperatorToDescribe(ResourceType type, String name) {
-        here.acls()
-                .put(new AclBinding(
-                        new ResourcePattern(type, name, PatternType.LITERAL),
-                        new AccessControlEntry(
-                                "User:" + SecuredDestination.OPERATOR,
-                                "*",
-                                AclOperation.DESCRIBE,
-                                AclPermissionType.ALLOW)));
+    private static AclBinding toDescribe(ResourceType type, String name) {
+        return new AclBinding(
+                new ResourcePattern(type, name, PatternType.LITERAL),
+                new AccessControlEntry(
+                        "User:" + SecuredDestination.OPERATOR, "*", AclOperation.DESCRIBE, AclPermissionType.ALLOW));
     }
 
     private static Console create(String mirror) {

@@ -11,11 +11,17 @@ import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Sites;
 import io.kmirrord.it.fixture.TopicSettings;
+import io.kmirrord.statemachine.permission.Grant;
+import io.kmirrord.statemachine.permission.Operation;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Resource;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
-import io.kmirrord.testkit.security.AclCommands;
+import io.kmirrord.testkit.security.SiteAcls;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -131,8 +137,13 @@ class DestinationPermissionsIT {
     }
 
     static Stream<AclBinding> rightsOfDaemons() {
-        return AclCommands.resource("destination-rights.txt").stream()
-                .filter(acl -> acl.entry().principal().equals("User:" + SecuredDestination.DAEMONS))
+        // These are implied by generated grants, but a DENY can still take them away.
+        List<Grant> implied = List.of(
+                Grant.of(Operation.DESCRIBE_CONFIGS, Resource.prefix(Resource.Type.TOPIC, "orders-")),
+                Permission.DESCRIBE_CLUSTER.onCluster());
+        return Stream.concat(
+                        SiteAcls.ORDERS.of(SecuredDestination.DAEMONS, Role.DAEMON).stream(),
+                        SiteAcls.bindings(SecuredDestination.DAEMONS, implied).stream())
                 // The group of this test is a classic group, which has no configs.
                 .filter(acl -> acl.pattern().resourceType() != ResourceType.GROUP
                         || acl.entry().operation() == AclOperation.READ);

@@ -14,11 +14,16 @@ import io.kmirrord.it.fixture.SecuredSource;
 import io.kmirrord.it.fixture.Sites;
 import io.kmirrord.it.fixture.TopicSettings;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.permission.Feature;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.statemachine.permission.Scope;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.NewTopics;
 import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
+import io.kmirrord.testkit.security.SiteAcls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The permissions in the guide's table are all that a mirror needs on its source: with only these, everything is synced. */
+/** The required permissions of the table are all that a mirror needs on its source: with only these, everything is synced. */
 @Tag("security")
 class ExactPermissionsIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -66,9 +71,9 @@ class ExactPermissionsIT {
         assertThat(Poll.until(SOON, () -> Right.DESCRIBE_CLUSTER.isRefused(cluster.bootstrapServers(), "")))
                 .as("whoever mirrors has no right yet")
                 .isTrue();
-        for (Right right : Right.values()) {
-            source.put(right.allowed(PREFIX));
-        }
+        List<String> names = List.of(PREFIX + ".*");
+        Scope required = Scope.of(names, names, Set.of(Feature.BASIC, Feature.GROUP_SYNC, Feature.ACL_SYNC));
+        SiteAcls.bindings("ANONYMOUS", Permission.grants(required, Role.MIRROR)).forEach(source::put);
         return source;
     }
 

@@ -11,12 +11,13 @@ import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.DaemonPages;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Site;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
-import io.kmirrord.testkit.security.AclCommands;
 import io.kmirrord.testkit.security.CertificateAuthority;
 import io.kmirrord.testkit.security.SecuredListeners;
 import io.kmirrord.testkit.security.SecuredListeners.Listener;
+import io.kmirrord.testkit.security.SiteAcls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -101,15 +101,6 @@ final class FirstSwitchoverIT {
     }
 
     private static AclBinding[] permissionsOfTheGuide() {
-        return AclCommands.resource("destination-rights.txt").stream()
-                .filter(acl -> acl.entry().principal().equals("User:" + SecuredDestination.DAEMONS))
-                .map(acl -> new AclBinding(
-                        acl.pattern(),
-                        new AccessControlEntry(
-                                DAEMONS,
-                                "*",
-                                acl.entry().operation(),
-                                acl.entry().permissionType())))
-                .toArray(AclBinding[]::new);
+        return SiteAcls.ORDERS.of(SecuredListeners.USER, Role.DAEMON).toArray(AclBinding[]::new);
     }
 }

@@ -19,16 +19,10 @@ import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -39,22 +33,17 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests each row of the guide's table of permissions on the source. A revoked permission is named while everything else continues, and the
+ * Tests each permission that a mirror requires on the source. A revoked permission is named while everything else continues, and the
  * mirror recovers automatically once it is granted again.
  */
 @Tag("security")
 class PermissionsIT {
     private static final Duration SOON = Duration.ofSeconds(90);
-    private static final Path GUIDE =
-            Path.of("../docs/deploy/security.md").toAbsolutePath().normalize();
-    private static final Pattern ROW =
-            Pattern.compile("^\\| ([A-Z_]+) \\| ([^|]+) \\| [^|]+ \\| [^|]*?([A-Z_]+)[^A-Z|]*\\|$");
     private static final String PACER = "pacer";
 
     @RegisterExtension
@@ -202,23 +191,5 @@ class PermissionsIT {
         try (TopicSettings here = new TopicSettings(fixture.destination())) {
             return bytes.equals(here.own(PACER).get("max.message.bytes"));
         }
-    }
-
-    @Test
-    void theTableOfTheGuideHasTheseRows() throws IOException {
-        Map<String, String> table = new TreeMap<>();
-        boolean here = false;
-        for (String line : Files.readAllLines(GUIDE)) {
-            here = line.startsWith("#") ? line.equals("### At the source") : here;
-            Matcher row = ROW.matcher(line);
-            if (here && row.find()) {
-                table.put(row.group(1) + " " + row.group(2).trim(), row.group(3));
-            }
-        }
-        Map<String, String> rights = new TreeMap<>();
-        for (Right right : Right.values()) {
-            rights.put(right.operation + " " + right.resource, right.reported);
-        }
-        assertThat(table).isEqualTo(rights);
     }
 }

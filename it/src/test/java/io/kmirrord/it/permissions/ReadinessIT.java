@@ -117,16 +117,12 @@ final class ReadinessIT {
                         "auto-create:",
                         "failback, switchover:",
                         "drill:",
-                        "quotas (unknown):");
+                        "quotas:");
         assertThat(first.lines()).hasSizeLessThan(40);
         soon().untilAsserted(() ->
                 assertThat(run("mirrorctl --cluster east describe west")).contains("Not ready for a disaster"));
-        soon().until(() -> openItems() == 8);
+        soon().until(() -> openItems() == 9);
         follow(first);
-        // The quotas were unreadable until the first round granted the permission.
-        follow(soon().until(
-                        () -> console("mirrorctl --cluster east check west").out(),
-                        report -> report.contains("quotas:")));
         soon().untilAsserted(() -> assertThat(run("mirrorctl --cluster east check west --strict"))
                 .contains("ok: 7 topics, 1 broker", "Ready for a disaster: 19 ready"));
         soon().untilAsserted(() ->

@@ -21,16 +21,15 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** The rows of the guide's table of permissions on the source. */
+/** The permissions that a mirror requires on the source, with the code that reports each as missing. */
 enum Right {
-    READ_TOPIC(AclOperation.READ, "its topics", "SOURCE_UNAUTHORIZED"),
-    DESCRIBE_TOPIC(AclOperation.DESCRIBE, "its topics", "NO_TOPIC"),
-    DESCRIBE_CONFIGS(AclOperation.DESCRIBE_CONFIGS, "its topics", "SOURCE_UNAUTHORIZED"),
-    DESCRIBE_GROUP(AclOperation.DESCRIBE, "groups that are synced", "UNREADABLE"),
-    DESCRIBE_CLUSTER(AclOperation.DESCRIBE, "the cluster, where ACLs are synced", "SOURCE_UNAUTHORIZED"),
-    READ_STATE(AclOperation.READ, "`__mirror_state`, also if there is none", "POSITION_UNREADABLE"),
-    DESCRIBE_CONFIGS_STATE(
-            AclOperation.DESCRIBE_CONFIGS, "`__mirror_state`, where the source has one", "POSITION_UNREADABLE");
+    READ_TOPIC(AclOperation.READ, "SOURCE_UNAUTHORIZED"),
+    DESCRIBE_TOPIC(AclOperation.DESCRIBE, "NO_TOPIC"),
+    DESCRIBE_CONFIGS(AclOperation.DESCRIBE_CONFIGS, "SOURCE_UNAUTHORIZED"),
+    DESCRIBE_GROUP(AclOperation.DESCRIBE, "UNREADABLE"),
+    DESCRIBE_CLUSTER(AclOperation.DESCRIBE, "SOURCE_UNAUTHORIZED"),
+    READ_STATE(AclOperation.READ, "POSITION_UNREADABLE"),
+    DESCRIBE_CONFIGS_STATE(AclOperation.DESCRIBE_CONFIGS, "POSITION_UNREADABLE");
 
     /** The principal of every client that connects to a source's plain listener. */
     static final String ANONYMOUS = "User:ANONYMOUS";
@@ -39,12 +38,10 @@ enum Right {
     private static final Duration FETCH = Duration.ofSeconds(2);
 
     final AclOperation operation;
-    final String resource;
     final String reported;
 
-    Right(AclOperation operation, String resource, String reported) {
+    Right(AclOperation operation, String reported) {
         this.operation = operation;
-        this.resource = resource;
         this.reported = reported;
     }
 
@@ -55,25 +52,16 @@ enum Right {
 
     /** Returns the ACL that denies the permission for one topic and the group of the same name. */
     AclBinding denied(String name) {
-        return new AclBinding(
-                on(name, PatternType.LITERAL),
-                new AccessControlEntry(ANONYMOUS, "*", operation, AclPermissionType.DENY));
+        return new AclBinding(on(name), new AccessControlEntry(ANONYMOUS, "*", operation, AclPermissionType.DENY));
     }
 
-    /** Returns the ACL that grants the permission for all topics and groups with this prefix. */
-    AclBinding allowed(String prefix) {
-        return new AclBinding(
-                on(prefix, PatternType.PREFIXED),
-                new AccessControlEntry(ANONYMOUS, "*", operation, AclPermissionType.ALLOW));
-    }
-
-    private ResourcePattern on(String name, PatternType pattern) {
+    private ResourcePattern on(String name) {
         return switch (this) {
-            case DESCRIBE_GROUP -> new ResourcePattern(ResourceType.GROUP, name, pattern);
+            case DESCRIBE_GROUP -> new ResourcePattern(ResourceType.GROUP, name, PatternType.LITERAL);
             case DESCRIBE_CLUSTER -> new ResourcePattern(ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL);
             case READ_STATE, DESCRIBE_CONFIGS_STATE ->
                 new ResourcePattern(ResourceType.TOPIC, STATE, PatternType.LITERAL);
-            default -> new ResourcePattern(ResourceType.TOPIC, name, pattern);
+            default -> new ResourcePattern(ResourceType.TOPIC, name, PatternType.LITERAL);
         };
     }
 

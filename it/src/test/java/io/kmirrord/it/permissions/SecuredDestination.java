@@ -3,6 +3,7 @@ package io.kmirrord.it.permissions;
 
 import io.kmirrord.it.fixture.AclTable;
 import io.kmirrord.it.fixture.Console;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.junit.Clusters;
@@ -12,24 +13,28 @@ import io.kmirrord.testkit.mirror.DaemonProcess;
 import io.kmirrord.testkit.mirror.Daemons;
 import io.kmirrord.testkit.mirror.ProfileFiles;
 import io.kmirrord.testkit.process.JavaCommand;
-import io.kmirrord.testkit.security.AclCommands;
 import io.kmirrord.testkit.security.CertificateAuthority;
 import io.kmirrord.testkit.security.ClusterSecurity;
 import io.kmirrord.testkit.security.SecretFile;
+import io.kmirrord.testkit.security.SiteAcls;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclBinding;
 
 /**
  * A destination of one broker on which every user authenticates over TLS and has the permissions of the security guide: a daemon, an
- * operator, a viewer and an application. Not thread-safe.
+ * operator, a viewer, the recovery role and an application. Not thread-safe.
  */
 final class SecuredDestination {
     static final String DAEMONS = "kmirrord";
     static final String OPERATOR = "mirror-operator";
     static final String VIEWER = "mirror-viewer";
+    static final String RECOVERY = "mirror-recovery";
+    static final String MIRROR = "mirror";
     static final String APPLICATION = "app";
     private static final int LOG_LINES = 60;
 
@@ -49,7 +54,7 @@ final class SecuredDestination {
         this.daemon = daemons.beside(cluster.brokers().get(0).id());
         this.profiles = daemons.profiles();
         this.acls = clusters.manage(new AclTable(cluster));
-        for (String user : List.of(OPERATOR, VIEWER, APPLICATION)) {
+        for (String user : List.of(OPERATOR, VIEWER, RECOVERY, APPLICATION)) {
             files.put(
                     user,
                     SecretFile.write(cluster.dir().resolve("users").resolve(user + ".properties"), client(user))
@@ -75,10 +80,10 @@ final class SecuredDestination {
         Bridges bridges = new Bridges(BridgeJar.find(), clusters.socketDir(), Map.of("disk.floor.bytes", "0"));
         KafkaCluster cluster =
                 clusters.start(name, bridges.installIn(more.apply(security.addTo(KafkaCluster.builder()))));
-        security.admit(
-                cluster,
-                List.of(DAEMONS, OPERATOR, VIEWER, APPLICATION),
-                AclCommands.resource("destination-rights.txt"));
+        List<AclBinding> acls = new ArrayList<>(SiteAcls.ORDERS.application(APPLICATION));
+        Map.of(DAEMONS, Role.DAEMON, OPERATOR, Role.OPERATOR, VIEWER, Role.VIEWER, RECOVERY, Role.RECOVERY)
+                .forEach((user, role) -> acls.addAll(SiteAcls.ORDERS.of(user, role)));
+        security.admit(cluster, List.of(DAEMONS, OPERATOR, VIEWER, RECOVERY, APPLICATION), acls);
         Map<String, String> settings = new HashMap<>(
                 Map.of("retry.backoff.max.ms", "1000", "discovery.interval.ms", "500", "summary.interval.ms", "60000"));
         settings.putAll(own);
@@ -124,8 +129,8 @@ final class SecuredDestination {
 
     /** Adds the mirror's user with the guide's permissions on a source, and gives another cluster's daemon a profile with it. */
     void serveAsSourceOf(SecuredDestination destination) {
-        String user = "mirror";
-        security.admit(cluster, List.of(user), AclCommands.resource("source-rights.txt"));
+        String user = MIRROR;
+        security.admit(cluster, List.of(user), SiteAcls.ORDERS.of(user, Role.MIRROR));
         destination.profiles.write(
                 cluster.name(),
                 Map.of(

@@ -4,10 +4,11 @@ package io.kmirrord.it.permissions;
 import static io.kmirrord.it.fixture.AdminAnswers.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.cluster.NodeOptions;
 import io.kmirrord.testkit.mirror.Bridges;
-import io.kmirrord.testkit.security.AclCommands;
+import io.kmirrord.testkit.security.SiteAcls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,9 +107,7 @@ record SilentFault(String name, Change change, List<String> printed) {
     }
 
     static List<AclBinding> rights() {
-        return AclCommands.resource("destination-rights.txt").stream()
-                .filter(acl -> acl.entry().principal().equals(DAEMONS))
-                .toList();
+        return SiteAcls.ORDERS.of(SecuredDestination.DAEMONS, Role.DAEMON);
     }
 
     private static SilentFault without(AclBinding acl) {
@@ -118,6 +117,8 @@ record SilentFault(String name, Change change, List<String> printed) {
             // The daemon cannot report anything to mirrorctl.
             case "WRITE on __mirror_state" -> List.of("/readyz names the cause", "no WRITE on the state topic");
             case "WRITE on kmirrord-__mirror_state-" -> List.of("needs WRITE on the transactional ids", GRANT);
+            // It is the only grant that implies DESCRIBE on the cluster.
+            case "ALTER on kafka-cluster" -> List.of("needs DESCRIBE on the cluster", GRANT);
             default -> List.of();
         };
         return new SilentFault(

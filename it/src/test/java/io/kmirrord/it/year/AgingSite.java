@@ -5,6 +5,7 @@ import static io.kmirrord.it.fixture.AdminAnswers.answer;
 
 import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.it.fixture.Site;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.StateTopic;
@@ -20,10 +21,10 @@ import io.kmirrord.testkit.mirror.DaemonProcess;
 import io.kmirrord.testkit.mirror.Daemons;
 import io.kmirrord.testkit.mirror.ProfileFiles;
 import io.kmirrord.testkit.process.JavaCommand;
-import io.kmirrord.testkit.security.AclCommands;
 import io.kmirrord.testkit.security.CertificateAuthority;
 import io.kmirrord.testkit.security.ClusterSecurity;
 import io.kmirrord.testkit.security.SecretFile;
+import io.kmirrord.testkit.security.SiteAcls;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +35,6 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
-import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.config.ConfigResource;
 
@@ -82,7 +82,13 @@ final class AgingSite {
         BROKER_TIMERS.forEach(builder::property);
         JVM_OPTIONS.forEach(builder::jvmOption);
         cluster = clusters.start(name, builder);
-        security.admit(cluster, List.of(DAEMON, OPERATOR), AclCommands.resource("destination-rights.txt"));
+        security.admit(
+                cluster,
+                List.of(DAEMON, OPERATOR),
+                Stream.concat(
+                                SiteAcls.ORDERS.of(DAEMON, Role.DAEMON).stream(),
+                                SiteAcls.ORDERS.of(OPERATOR, Role.OPERATOR, Role.RECOVERY).stream())
+                        .toList());
         admin = clusters.manage(cluster.admin());
         state = clusters.manage(
                 StateClients.open(StateTopicConfig.of(cluster.client()), true).join());
@@ -195,14 +201,6 @@ final class AgingSite {
     }
 
     private static List<AclBinding> sourcePermissions(String user) {
-        return AclCommands.resource("source-rights.txt").stream()
-                .map(acl -> new AclBinding(
-                        acl.pattern(),
-                        new AccessControlEntry(
-                                "User:" + user,
-                                "*",
-                                acl.entry().operation(),
-                                acl.entry().permissionType())))
-                .toList();
+        return SiteAcls.ORDERS.of(user, Role.MIRROR);
     }
 }

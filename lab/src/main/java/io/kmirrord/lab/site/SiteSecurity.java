@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.site;
 
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.testkit.cluster.KafkaCluster;
-import io.kmirrord.testkit.security.AclCommands;
 import io.kmirrord.testkit.security.CertificateAuthority;
 import io.kmirrord.testkit.security.ClusterSecurity;
 import io.kmirrord.testkit.security.SecretFile;
+import io.kmirrord.testkit.security.SiteAcls;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -23,7 +25,8 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * The certificates, users and permissions of both clusters. Daemons, an operator, a viewer and an application each have exactly the
- * permissions that the security guide gives them. Passwords are stored under one folder, in files that only the current user can read.
+ * permissions of their roles, and the operator also has the recovery role.
+ * Passwords are stored under one folder, in files that only the current user can read.
  */
 public final class SiteSecurity {
     private static final String DAEMONS = "kmirrord";
@@ -36,8 +39,6 @@ public final class SiteSecurity {
     private static final String OPERATOR = "mirror-operator";
     private static final String VIEWER = "mirror-viewer";
     static final String APPLICATION = "app";
-    /** Prefix of topic names in the guide. */
-    private static final String GUIDE_TOPICS = "orders-";
 
     private final Path dir;
     private final ClusterSecurity source;
@@ -79,17 +80,24 @@ public final class SiteSecurity {
      * @param topics the prefixes of the topics that the users may use
      */
     void admit(KafkaCluster from, KafkaCluster to, Collection<String> topics) {
-        var atSource = new ArrayList<>(rights("source-rights.txt", topics));
-        atSource.addAll(owner(topics));
-        source.admit(from, List.of(MIRROR, APPLICATION), atSource);
-        destination.admit(
-                to, List.of(DAEMONS, OPERATOR, VIEWER, APPLICATION), rights("destination-rights.txt", topics));
+        SiteAcls acls = new SiteAcls(List.copyOf(topics));
+        List<AclBinding> asSource = acls.of(MIRROR, Role.MIRROR);
+        List<AclBinding> asDestination = Stream.of(
+                        acls.of(DAEMONS, Role.DAEMON),
+                        acls.of(OPERATOR, Role.OPERATOR, Role.RECOVERY),
+                        acls.of(VIEWER, Role.VIEWER),
+                        acls.application(APPLICATION))
+                .flatMap(List::stream)
+                .toList();
+        source.admit(
+                from,
+                List.of(MIRROR, APPLICATION),
+                Stream.concat(asSource.stream(), owner(topics).stream()).toList());
+        destination.admit(to, List.of(DAEMONS, OPERATOR, VIEWER, APPLICATION), asDestination);
         profile(PROFILE, from, topics);
         if (reversible) {
-            List<AclBinding> reversed = new ArrayList<>(rights("destination-rights.txt", topics));
-            reversed.addAll(rights("replay-rights.txt", topics));
-            source.admit(from, List.of(DAEMONS, OPERATOR, VIEWER), reversed);
-            destination.admit(to, List.of(MIRROR), rights("source-rights.txt", topics));
+            source.admit(from, List.of(DAEMONS, OPERATOR, VIEWER), asDestination);
+            destination.admit(to, List.of(MIRROR), asSource);
             profile(to.name(), to, topics);
             file(source, from, OPERATOR, "mirrorctl, all commands");
         }
@@ -124,14 +132,6 @@ public final class SiteSecurity {
                         password.toString()));
     }
 
-    private static List<AclBinding> rights(String list, Collection<String> topics) {
-        return AclCommands.resource(list).stream()
-                .flatMap(acl -> acl.pattern().name().equals(GUIDE_TOPICS)
-                        ? topics.stream().map(prefix -> on(acl, prefix))
-                        : List.of(acl).stream())
-                .toList();
-    }
-
     /** The application creates its topics on the source, and has full control of them. */
     private static List<AclBinding> owner(Collection<String> topics) {
         var everything = new AccessControlEntry("User:" + APPLICATION, "*", AclOperation.ALL, AclPermissionType.ALLOW);
@@ -142,13 +142,6 @@ public final class SiteSecurity {
         return resources.stream()
                 .map(resource -> new AclBinding(resource, everything))
                 .toList();
-    }
-
-    private static AclBinding on(AclBinding acl, String prefix) {
-        return new AclBinding(
-                new ResourcePattern(
-                        acl.pattern().resourceType(), prefix, acl.pattern().patternType()),
-                acl.entry());
     }
 
     private void file(ClusterSecurity security, KafkaCluster cluster, String user, String use) {

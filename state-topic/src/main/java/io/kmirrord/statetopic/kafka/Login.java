@@ -4,7 +4,9 @@ package io.kmirrord.statetopic.kafka;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.config.types.Password;
 
 /**
  * Derives a client's principal from its settings. Brokers do not report the principal, and may map the name. Pure
@@ -32,11 +34,37 @@ public final class Login {
                 : "User:ANONYMOUS";
     }
 
-    private static String ofSasl(Map<String, ?> client) {
+    /**
+     * Returns the principal if Kafka's own rules leave no doubt: the user of SCRAM or PLAIN, or the anonymous one. The brokers map
+     * certificates and Kerberos names by their own rules, and choose the claim of an OAuth token.
+     */
+    public static Optional<String> certainPrincipal(Map<String, ?> client) {
+        String protocol = text(client, "security.protocol").toUpperCase(Locale.ROOT);
+        if (!protocol.startsWith("SASL")) {
+            boolean certificate = protocol.equals("SSL")
+                    && !(text(client, "ssl.keystore.location") + text(client, "ssl.keystore.key")).isEmpty();
+            return certificate ? Optional.empty() : Optional.of("User:ANONYMOUS");
+        }
+        String mechanism = text(client, "sasl.mechanism");
+        Map<String, String> options = options(client);
+        return Optional.ofNullable(options.get("username"))
+                .filter(user -> mechanism.equals("PLAIN") || mechanism.startsWith("SCRAM-"))
+                .filter(user -> !"true".equalsIgnoreCase(options.get("tokenauth")))
+                // Kafka's client resolves variables and escapes.
+                .filter(user -> !user.contains("$") && !user.contains("\\"))
+                .map(user -> "User:" + user);
+    }
+
+    private static Map<String, String> options(Map<String, ?> client) {
         Map<String, String> options = new HashMap<>();
         OPTION.matcher(text(client, "sasl.jaas.config"))
                 .results()
                 .forEach(option -> options.put(option.group(1), option.group(2).replaceAll("^[\"']|[\"']$", "")));
+        return options;
+    }
+
+    private static String ofSasl(Map<String, ?> client) {
+        Map<String, String> options = options(client);
         String id = options.getOrDefault(
                 "clientId",
                 options.getOrDefault("oauth.client.id", text(client, "sasl.oauthbearer.client.credentials.client.id")));
@@ -55,6 +83,6 @@ public final class Login {
 
     private static String text(Map<String, ?> client, String key) {
         Object value = client.get(key);
-        return value == null ? "" : value.toString();
+        return value instanceof Password hidden ? hidden.value() : value == null ? "" : value.toString();
     }
 }

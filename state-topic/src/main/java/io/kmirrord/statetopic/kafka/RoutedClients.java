@@ -104,15 +104,16 @@ public final class RoutedClients {
     }
 
     /**
-     * Creates a client for single requests to known brokers, without routes or a thread.
+     * Creates a client for single requests to known brokers, without a thread.
      *
      * @throws KafkaException if the properties cannot be used
      */
     public static NetworkClient network(Map<String, Object> properties) {
-        return LiveCredentials.client(properties, RoutedClients::unroutedNetwork);
+        return LiveCredentials.client(properties, RoutedClients::newNetwork);
     }
 
-    private static NetworkClient unroutedNetwork(Map<String, Object> properties) {
+    private static NetworkClient newNetwork(Map<String, Object> properties) {
+        Optional<Routes> routes = Routes.in(properties);
         AdminClientConfig config = new AdminClientConfig(properties);
         NetworkClient network = ClientUtils.createNetworkClient(
                 config,
@@ -127,11 +128,19 @@ public final class RoutedClients {
                 config.getInt(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG),
                 null,
                 new ManualMetadataUpdater(),
-                new DefaultHostResolver(),
+                routes.isPresent() ? NAME_ONLY : new DefaultHostResolver(),
                 null,
                 null);
         AnswerLimit.of(network);
-        return network;
+        try {
+            if (routes.isPresent()) {
+                route(network, routes.get());
+            }
+            return network;
+        } catch (ReflectiveOperationException e) {
+            network.close();
+            throw unrouted(e);
+        }
     }
 
     /**

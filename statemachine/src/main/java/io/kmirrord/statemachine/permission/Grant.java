@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
  * @param operations not empty; iterated in the order of their declaration
  */
 public record Grant(Resource resource, Set<Operation> operations) {
+    /** The shell variable for the client properties file of a principal that can change ACLs. */
+    public static final String ADMIN_CONFIG = "ADMIN_CONFIG";
+
     public Grant {
         operations = Collections.unmodifiableSet(EnumSet.copyOf(operations));
     }
@@ -34,9 +37,8 @@ public record Grant(Resource resource, Set<Operation> operations) {
         Map<Resource, Set<Operation>> merged = new LinkedHashMap<>();
         grants.forEach(grant -> merged.computeIfAbsent(grant.resource, resource -> EnumSet.noneOf(Operation.class))
                 .addAll(grant.operations));
-        List<Resource> wide = merged.keySet().stream()
-                .filter(resource -> resource.prefixed() || resource.isWildcard())
-                .toList();
+        List<Resource> wide =
+                merged.keySet().stream().filter(Resource::isPattern).toList();
         List<Grant> least = new ArrayList<>();
         merged.forEach((resource, operations) -> {
             Set<Operation> kept = EnumSet.copyOf(operations);
@@ -78,6 +80,16 @@ public record Grant(Resource resource, Set<Operation> operations) {
     /** Like the other overload, with the role's placeholder for the principal. */
     public String options(Role role) {
         return optionsFor(role.placeholder());
+    }
+
+    /**
+     * Returns the whole command, for a POSIX shell in which {@link #ADMIN_CONFIG} is set.
+     *
+     * @param principal a shell word, such as a {@link Role#placeholder}
+     */
+    public String command(String bootstrapServers, String principal) {
+        return "kafka-acls.sh --bootstrap-server " + Commands.word(bootstrapServers) + " --command-config \"${"
+                + ADMIN_CONFIG + ":?}\" --add " + optionsFor(principal);
     }
 
     private String optionsFor(String word) {

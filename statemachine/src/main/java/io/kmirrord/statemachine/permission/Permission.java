@@ -23,7 +23,7 @@ public enum Permission {
             Operation.READ,
             Target.STATE_TOPIC,
             new Use(DAEMON, BASIC, "all state"),
-            new Use(MIRROR, BASIC, "loop detection and failback, even if the source has no such topic"),
+            new Use(MIRROR, BASIC, "loop detection and failback, even if the topic does not exist"),
             new Use(OPERATOR, BASIC, "all commands"),
             new Use(VIEWER, BASIC, "all reports"),
             new Use(RECOVERY, BASIC, "finding salvages and the active cluster")),

@@ -38,6 +38,11 @@ public record Resource(Type type, String name, boolean prefixed) {
         return !prefixed && name.equals(WILDCARD);
     }
 
+    /** Returns whether it can match more than one name. */
+    public boolean isPattern() {
+        return prefixed || isWildcard();
+    }
+
     /** Returns whether an ACL on this pattern applies to everything that the other pattern matches. */
     public boolean covers(Resource other) {
         return type == other.type

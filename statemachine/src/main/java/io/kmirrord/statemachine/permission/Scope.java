@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.permission;
 
+import io.kmirrord.statemachine.settings.TopicNames;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The names and features for which permissions are needed on one cluster. Immutable.
@@ -53,6 +56,63 @@ public record Scope(
         };
     }
 
+    /** Returns this scope with the names of the topics that its patterns do not cover. */
+    Scope including(Collection<String> names) {
+        Set<Resource> resources = Set.copyOf(resources(Target.TOPICS));
+        List<Resource> wide = resources.stream().filter(Resource::isPattern).toList();
+        Stream<String> others = names.stream().filter(name -> {
+            Resource topic = Resource.literal(Resource.Type.TOPIC, name);
+            return !resources.contains(topic) && wide.stream().noneMatch(resource -> resource.covers(topic));
+        });
+        return new Scope(
+                stateTopic,
+                progressTopic,
+                Stream.concat(topics.stream(), others).toList(),
+                groups,
+                features);
+    }
+
+    /** Returns whether one of the {@link #resources} of a target matches no more than the mirror's patterns. */
+    boolean isExact(Target target, Resource resource) {
+        List<String> patterns = switch (target) {
+            case TOPICS, RECOVERED_TOPICS -> topics;
+            case GROUPS -> groups;
+            default -> List.of();
+        };
+        return patterns.isEmpty()
+                || patterns.stream()
+                        .map(pattern -> Coverage.of(target.type(), pattern))
+                        .anyMatch(coverage ->
+                                coverage.exact() && coverage.resources().contains(resource));
+    }
+
+    /** Returns this scope of a destination, without the topics that a mirror with a prefix cannot have. */
+    public Scope onDestination(TopicNames names) {
+        return new Scope(stateTopic, progressTopic, renamed(names, names.localPrefix()), groups, features);
+    }
+
+    /** Returns the scope on the source that corresponds to this scope of a destination. */
+    public Scope onSource(TopicNames names, String sourceStateTopic, String sourceProgressTopic) {
+        return new Scope(sourceStateTopic, sourceProgressTopic, renamed(names, names.sourcePrefix()), groups, features);
+    }
+
+    private List<String> renamed(TopicNames names, String prefix) {
+        if (!names.hasPrefix()) {
+            return topics;
+        }
+        Resource all = Resource.prefix(Resource.Type.TOPIC, names.localPrefix());
+        return covering(Resource.Type.TOPIC, topics).stream()
+                .map(resource -> resource.covers(all) ? all : resource)
+                .filter(all::covers)
+                .map(resource -> {
+                    String rest = resource.isWildcard()
+                            ? ""
+                            : resource.name().substring(names.localPrefix().length());
+                    return (prefix + rest).replace(".", "\\.") + (resource.isPattern() ? ".*" : "");
+                })
+                .toList();
+    }
+
     private static List<Resource> covering(Resource.Type type, List<String> patterns) {
         return patterns.stream()
                 .flatMap(pattern -> Coverage.of(type, pattern).resources().stream())
@@ -62,8 +122,6 @@ public record Scope(
 
     /** An ACL cannot select a suffix, so a prefix stays as it is, and also covers the original topics. */
     private static Resource recovered(Resource topics) {
-        return topics.prefixed() || topics.isWildcard()
-                ? topics
-                : Resource.literal(topics.type(), topics.name() + RECOVERED);
+        return topics.isPattern() ? topics : Resource.literal(topics.type(), topics.name() + RECOVERED);
     }
 }

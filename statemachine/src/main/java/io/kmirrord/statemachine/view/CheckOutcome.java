@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param orderAdvice empty unless the mirror should declare an order of topics
  * @param start empty if it was not requested, the source failed, or the daemon runs an earlier release
  */
-public record CheckOutcome(Map<String, SourceProblem> problems, String orderAdvice, Optional<Start> start) {
+public record CheckOutcome(
+        Map<String, SourceProblem> problems, String orderAdvice, Optional<Start> start, PermissionOutcome permissions) {
     private static final String ORDER = "order";
+    private static final String PERMISSIONS = "permissions";
     private static final String ACCEPTED = "start accepted";
     private static final String REJECTED = "start rejected";
 
@@ -61,8 +63,15 @@ public record CheckOutcome(Map<String, SourceProblem> problems, String orderAdvi
         Map<String, SourceProblem> problems = new HashMap<>();
         details.forEach((test, text) -> problems.put(test, SourceProblem.parse(text)));
         problems.remove(ORDER);
+        problems.remove(PERMISSIONS);
         start.ifPresent(result -> problems.keySet().removeAll(result.details().keySet()));
-        return new CheckOutcome(problems, details.getOrDefault(ORDER, ""), start);
+        return new CheckOutcome(
+                problems,
+                details.getOrDefault(ORDER, ""),
+                start,
+                Optional.ofNullable(details.get(PERMISSIONS))
+                        .map(PermissionOutcome::parse)
+                        .orElse(PermissionOutcome.NONE));
     }
 
     /** Returns the stored form. */
@@ -70,6 +79,9 @@ public record CheckOutcome(Map<String, SourceProblem> problems, String orderAdvi
         Map<String, String> details = new TreeMap<>(start.map(Start::details).orElse(Map.of()));
         if (!orderAdvice.isEmpty()) {
             details.put(ORDER, orderAdvice);
+        }
+        if (!permissions.equals(PermissionOutcome.NONE)) {
+            details.put(PERMISSIONS, permissions.stored());
         }
         problems.forEach((test, problem) -> details.put(test, problem.stored()));
         return details;

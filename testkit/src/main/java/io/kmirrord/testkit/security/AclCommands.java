@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.testkit.security;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,25 +14,13 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
- * Parses the lines of the guides that add ACLs: {@code acl} and options of {@code kafka-acls.sh --add}, one resource per line. The
- * operator, the demo and the tests thus all use the same list. Stateless.
+ * Parses the lines of the guides that add ACLs: {@code acl} and options of {@code kafka-acls.sh --add}, one resource per line.
+ * Stateless.
  */
 public final class AclCommands {
     private static final String COMMAND = "acl ";
 
     private AclCommands() {}
-
-    /** Returns the ACLs of a list beside this class: {@code source-rights.txt} or {@code destination-rights.txt}. */
-    public static List<AclBinding> resource(String name) {
-        try (var in = AclCommands.class.getResourceAsStream(name)) {
-            if (in == null) {
-                throw new IllegalArgumentException("no list " + name + " beside " + AclCommands.class);
-            }
-            return parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
 
     /**
      * Returns the ACLs of all lines that begin with {@code acl}, in their order; other lines are left out.

@@ -57,7 +57,13 @@ public record FailbackRun(
         Reversal reversal = new Reversal(call.notingOn(cluster.name()), VERB, change, returned, plan.reverse());
         Optional<Report> failed = plan.reverse()
                 .create()
-                .flatMap(create -> reversal.check(plan.direction().topics()));
+                .flatMap(create -> reversal.check(
+                        plan.direction().topics(),
+                        cluster.permissionsToMirror(
+                                pair.of(plan.direction().active()),
+                                create.check(),
+                                plan.direction().topics()),
+                        true));
         if (failed.isPresent()) {
             return failed.get();
         }

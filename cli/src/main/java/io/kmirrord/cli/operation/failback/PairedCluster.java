@@ -8,7 +8,11 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.Endpoint;
 import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.PermissionCheck;
+import io.kmirrord.cli.plan.CheckPlan;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +31,11 @@ public final class PairedCluster implements AutoCloseable {
 
     public String name() {
         return endpoint.name().orElseThrow();
+    }
+
+    /** Returns a check of the permissions with which this cluster can mirror the topics of another. */
+    public PermissionCheck permissionsToMirror(PairedCluster source, CheckPlan plan, Collection<String> topics) {
+        return new PermissionCheck(call, plan, topics, endpoint, Optional.of(source.endpoint));
     }
 
     /** Returns whether it has a state topic; a cluster on which no daemon has ever run has none. */

@@ -9,6 +9,7 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.Change;
 import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.PermissionCheck;
 import io.kmirrord.cli.operation.SourceCheckRequest;
 import io.kmirrord.cli.operation.start.StartRun;
 import io.kmirrord.cli.plan.CheckPlan;
@@ -41,8 +42,9 @@ public record Reversal(Invocation call, String name, ChangeMode change, Destinat
      * Returns the problems if a daemon cannot use the other cluster as a source.
      *
      * @param topics to be reversed, by their names on the former source
+     * @param urgent whether to continue with a warning if the daemons lack a permission on their own cluster
      */
-    public Optional<Report> check(List<String> topics) {
+    public Optional<Report> check(List<String> topics, PermissionCheck permissions, boolean urgent) {
         Stamp stamp = call.stamp();
         CheckPlan defined = reverse.create()
                 .map(create -> cluster.read(view -> create.forDaemonsOf(view, stamp.nowMs())))
@@ -52,11 +54,14 @@ public record Reversal(Invocation call, String name, ChangeMode change, Destinat
         List<String> includes = new ArrayList<>(reverse.includes().texts());
         includes.removeAll(reverse.includes().unmatchedBy(topics));
         CheckPlan plan = new CheckPlan(defined.mirror(), defined.config(), includes, defined.excludes());
-        CheckReport check = new SourceCheckRequest(call, change.timeout()).run(cluster, plan, stamp.operationId());
-        if (!check.isOk()) {
-            call.note(name + " " + call.mirror()
-                    + ": nothing was changed, because at least one daemon failed the source check");
+        CheckReport check =
+                new SourceCheckRequest(call, change.timeout(), permissions).run(cluster, plan, stamp.operationId());
+        if (urgent ? !check.isOk() : !check.passes()) {
+            call.note(name + " " + call.mirror() + ": nothing was changed, because " + check.failure());
             return Optional.of(new FailedCheckReport(check));
+        }
+        if (!check.passes()) {
+            permissions.print();
         }
         return Optional.empty();
     }

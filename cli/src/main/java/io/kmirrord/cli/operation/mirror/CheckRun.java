@@ -5,6 +5,7 @@ import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.LiveSource;
+import io.kmirrord.cli.operation.PermissionCheck;
 import io.kmirrord.cli.operation.Requests;
 import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.operation.SourceCheckRequest;
@@ -47,6 +48,13 @@ record CheckRun(Invocation call, Destination destination, Duration timeout) {
         CheckPlan plan = destination.readToEnd(view -> CheckPlan.of(view, call.mirror()));
         Collection<StateView.DesiredTopic> topics =
                 destination.read(view -> view.topics(call.mirror()).values());
+        PermissionCheck permissions = PermissionCheck.of(
+                call, plan, topics.stream().map(StateView.DesiredTopic::topic).toList());
+        return permissions.explaining(() -> run(plan, topics, permissions, strict));
+    }
+
+    private CheckReport run(
+            CheckPlan plan, Collection<StateView.DesiredTopic> topics, PermissionCheck permissions, boolean strict) {
         boolean running = topics.stream().anyMatch(topic -> topic.state() != Desired.STOPPED);
         Optional<Risk> obstacle = running ? unserved() : Optional.of(Risk.NO_TOPICS);
         String id = call.stamp().operationId();
@@ -56,8 +64,8 @@ record CheckRun(Invocation call, Destination destination, Duration timeout) {
                 ? Optional.empty()
                 : Optional.of(
                         requests.send(id + "-readiness", new DaemonRequest.ReadinessRequest(requests.expiresMs())));
-        CheckReport source =
-                new SourceCheckRequest(call, timeout, request.isEmpty()).run(destination, plan, id, topics.isEmpty());
+        CheckReport source = new SourceCheckRequest(call, timeout, permissions, request.isEmpty())
+                .run(destination, plan, id, topics.isEmpty());
         Optional<RecordValue.Outcome> outcome =
                 request.map(key -> requests.await(waiter, Map.of(0, key), any -> true, Requests.Cleanup.PARTS)
                         .get(0));
@@ -91,7 +99,7 @@ record CheckRun(Invocation call, Destination destination, Duration timeout) {
                     "warning: before you apply the settings, upgrade the daemons on these nodes, which would stop replicating at an unknown setting: "
                             + Texts.some(older.stream().map(String::valueOf).toList()));
         }
-        return new CheckReport(call.mirror(), source.results(), readiness, strict);
+        return new CheckReport(call.mirror(), source.results(), readiness, source.permissions(), strict);
     }
 
     private Optional<Risk> unserved() {

@@ -9,6 +9,7 @@ import io.kmirrord.cli.operation.Change;
 import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.PermissionCheck;
 import io.kmirrord.cli.operation.Requests;
 import io.kmirrord.cli.operation.SourceCheckRequest;
 import io.kmirrord.cli.plan.ConfigEditPlan;
@@ -26,6 +27,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The operations on a mirror as a whole. For one thread; blocks. */
 public record MirrorChanges(Invocation call, ChangeMode change) {
@@ -35,27 +37,35 @@ public record MirrorChanges(Invocation call, ChangeMode change) {
      * @param check whether every daemon must first be able to use the source
      */
     public Report create(CreatePlan create, boolean check) {
+        if (!check) {
+            return create(create, Optional.empty());
+        }
+        PermissionCheck permissions = PermissionCheck.of(call, create.check(), List.of());
+        return permissions.explaining(() -> create(create, Optional.of(permissions)));
+    }
+
+    private Report create(CreatePlan create, Optional<PermissionCheck> check) {
         var stamp = call.stamp();
         var carried = new Change(call, change, "create", call.mirror(), stamp);
         try (var destination = call.open(!change.dryRun())) {
-            if (check) {
+            if (check.isPresent()) {
                 // Validate before any request is sent to the daemons.
                 destination.readToEnd(view -> create.decideWithinLimits(view, stamp));
-                var report = new SourceCheckRequest(call, change.timeout())
+                var report = new SourceCheckRequest(call, change.timeout(), check.get())
                         .run(destination, create.check(), stamp.operationId(), true);
-                if (!report.isOk() && !change.dryRun()) {
-                    call.note("create " + call.mirror()
-                            + ": nothing was created, because at least one daemon failed the source check");
+                if (!report.passes() && !change.dryRun()) {
+                    call.note("create " + call.mirror() + ": nothing was created, because " + report.failure());
                 }
-                if (change.dryRun() || !report.isOk()) {
+                if (change.dryRun() || !report.passes()) {
                     return change.dryRun() ? report : new FailedCheckReport(report);
                 }
                 call.note(report.summary());
+                check.get().print();
             }
             new AddressCheck(call).run(destination, List.of(view -> create.decideWithinLimits(view, stamp)));
             return carried.run(destination, view -> create.decideWithinLimits(view, stamp));
         } catch (CliException e) {
-            if (change.dryRun() && !check && e.error() == CliError.STATE_TOPIC_MISSING) {
+            if (change.dryRun() && check.isEmpty() && e.error() == CliError.STATE_TOPIC_MISSING) {
                 var plan = create.decideWithinLimits(new StateView(), stamp);
                 return new ChangeReport(
                         "create",

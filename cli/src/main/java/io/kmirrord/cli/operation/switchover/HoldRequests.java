@@ -5,6 +5,7 @@ import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.Heartbeats;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.failback.SourceHolds;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
@@ -13,9 +14,11 @@ import io.kmirrord.cli.operation.FailedException;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.Quorum;
 import io.kmirrord.cli.operation.Requests;
+import io.kmirrord.cli.operation.failback.ClusterPair;
 import io.kmirrord.cli.operation.failback.PairedCluster;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.statemachine.settings.Capability;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -38,6 +41,25 @@ public record HoldRequests(Invocation call, PairedCluster source) {
     public record Write(List<UUID> topicIds, Hold hold, List<String> moved, boolean force) {
         static Write of(List<UUID> topicIds, Hold hold) {
             return new Write(topicIds, hold, List.of(), false);
+        }
+    }
+
+    /** Returns the requests to the mirror's source. */
+    static HoldRequests toSource(Invocation call, ClusterPair pair) {
+        List<String> mirrors =
+                pair.here().mirrors().stream().map(MirrorSnapshot::mirror).toList();
+        if (!mirrors.contains(call.mirror())) {
+            throw MirrorSnapshot.unknown(call.mirror(), mirrors)
+                    .withRemedy(
+                            "--cluster must name the mirror's destination, which is to become the source; `mirrorctl --cluster NAME list` shows its mirrors");
+        }
+        try {
+            return new HoldRequests(call, pair.peer());
+        } catch (CliException e) {
+            throw e.error() == CliError.UNKNOWN_CLUSTER || e.error() == CliError.NO_PEER
+                    ? e.withAdvice("If the source does not run kmirrord, use `mirrorctl promote " + call.mirror()
+                            + Commands.TOPICS + "`")
+                    : e;
         }
     }
 

@@ -4,7 +4,6 @@ package io.kmirrord.cli.operation.switchover;
 import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.Figure;
-import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.failback.OlderRecords;
 import io.kmirrord.cli.failback.ReverseMirror;
 import io.kmirrord.cli.failback.SourceHolds;
@@ -23,7 +22,6 @@ import io.kmirrord.cli.operation.Opening;
 import io.kmirrord.cli.operation.Quorum;
 import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.operation.failback.ClusterPair;
-import io.kmirrord.cli.operation.failback.PairedCluster;
 import io.kmirrord.cli.operation.failback.Reversal;
 import io.kmirrord.cli.operation.failback.RpoReversal;
 import io.kmirrord.cli.operation.switchover.HoldRequests.Write;
@@ -76,6 +74,7 @@ public final class SwitchoverRun {
     private final ChangeMode change;
     private final SwitchoverChecks checks;
     private final HoldRequests requests;
+    private final ReversePermissions permissions;
 
     private final Set<String> notes = new LinkedHashSet<>();
 
@@ -96,25 +95,8 @@ public final class SwitchoverRun {
         this.patterns = patterns;
         this.change = change;
         this.checks = new SwitchoverChecks(call, pair.here(), options.confirmConsumers());
-        this.requests = new HoldRequests(call, source(call, pair));
-    }
-
-    private static PairedCluster source(Invocation call, ClusterPair pair) {
-        List<String> mirrors =
-                pair.here().mirrors().stream().map(MirrorSnapshot::mirror).toList();
-        if (!mirrors.contains(call.mirror())) {
-            throw MirrorSnapshot.unknown(call.mirror(), mirrors)
-                    .withRemedy(
-                            "--cluster must name the mirror's destination, which is to become the source; `mirrorctl --cluster NAME list` shows its mirrors");
-        }
-        try {
-            return pair.peer();
-        } catch (CliException e) {
-            throw e.error() == CliError.UNKNOWN_CLUSTER || e.error() == CliError.NO_PEER
-                    ? e.withAdvice("If the source does not run kmirrord, use `mirrorctl promote " + call.mirror()
-                            + Commands.TOPICS + "`")
-                    : e;
-        }
+        this.requests = HoldRequests.toSource(call, pair);
+        this.permissions = new ReversePermissions(call, pair);
     }
 
     /**
@@ -123,6 +105,10 @@ public final class SwitchoverRun {
      * @param prepare whether to create the source's state topics, without which its daemons cannot be checked
      */
     public Report preview(boolean prepare) {
+        return permissions.preview(() -> checked(prepare));
+    }
+
+    private Report checked(boolean prepare) {
         if (!sourceHasState()) {
             // Planned first, so that a wrong --peer gets no state topics.
             plan(SourceHolds.NONE);
@@ -280,7 +266,7 @@ public final class SwitchoverRun {
         checks.requireCoordinator();
         Optional<Report> failed = pair.peer()
                 .change(source -> new Reversal(call.notingOn(pair.peer().name()), VERB, change, source, plan.reverse())
-                        .check(plan.direction().topics()));
+                        .check(plan.direction().topics(), permissions.check(), false));
         if (failed.isPresent()) {
             return new ClusterReport(pair.peer().name(), failed.get());
         }

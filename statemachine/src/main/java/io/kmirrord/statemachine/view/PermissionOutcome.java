@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statemachine.view;
+
+import io.kmirrord.statemachine.permission.Grant;
+import io.kmirrord.statemachine.permission.MissingGrant;
+import io.kmirrord.statemachine.permission.Operation;
+import io.kmirrord.statemachine.permission.Resource;
+import io.kmirrord.statemachine.permission.Role;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The part of a {@link CheckOutcome} about a daemon's permissions on both clusters. Immutable.
+ *
+ * @param missing of the roles DAEMON and MIRROR
+ * @param untested why the list may be incomplete
+ * @param sourceServers the bootstrap servers of the source; empty unless it lacks a grant
+ */
+public record PermissionOutcome(List<MissingGrant> missing, List<String> untested, String sourceServers) {
+    public static final PermissionOutcome NONE = new PermissionOutcome(List.of(), List.of(), "");
+
+    private static final String GRANT = "grant";
+    private static final String UNTESTED = "untested";
+    private static final String SOURCE = "source";
+    private static final int GRANT_FIELDS = 8;
+
+    public PermissionOutcome {
+        missing = List.copyOf(missing);
+        untested = List.copyOf(untested);
+    }
+
+    /** Reads {@link #stored}; accepts any text. */
+    static PermissionOutcome parse(String stored) {
+        List<MissingGrant> missing = new ArrayList<>();
+        List<String> untested = new ArrayList<>();
+        String source = "";
+        for (String entry : SourceProblem.parse(stored).problem().split(" ", -1)) {
+            try {
+                List<String> fields = Stream.of(entry.split(",", -1))
+                        .map(field -> URLDecoder.decode(field, StandardCharsets.UTF_8))
+                        .toList();
+                switch (fields.get(0)) {
+                    case GRANT -> missing.add(grant(fields));
+                    case UNTESTED -> untested.add(fields.get(fields.size() - 1));
+                    case SOURCE -> source = fields.get(fields.size() - 1);
+                    default -> throw new IllegalArgumentException(entry);
+                }
+            } catch (IllegalArgumentException e) {
+                untested.add("a daemon's result is unreadable; use the same release for mirrorctl and the daemons");
+            }
+        }
+        return new PermissionOutcome(missing, untested.stream().distinct().toList(), source);
+    }
+
+    private static MissingGrant grant(List<String> fields) {
+        if (fields.size() < GRANT_FIELDS) {
+            throw new IllegalArgumentException(fields.toString());
+        }
+        Resource resource =
+                new Resource(Resource.Type.valueOf(fields.get(4)), fields.get(5), Boolean.parseBoolean(fields.get(6)));
+        return new MissingGrant(
+                Role.valueOf(fields.get(1)),
+                fields.get(2),
+                Boolean.parseBoolean(fields.get(3)),
+                new Grant(
+                        resource,
+                        Stream.of(fields.get(7).split("-", -1))
+                                .map(Operation::valueOf)
+                                .collect(Collectors.toSet())));
+    }
+
+    /** A mirrorctl before 0.7.0 prints every unknown detail of a failed check as a problem, so this has the form of one. */
+    String stored() {
+        List<String> entries = new ArrayList<>(List.of(entry(SOURCE, sourceServers)));
+        untested.forEach(why -> entries.add(entry(UNTESTED, why)));
+        for (MissingGrant one : missing) {
+            Resource resource = one.grant().resource();
+            entries.add(entry(
+                    GRANT,
+                    one.role(),
+                    one.principal(),
+                    one.required(),
+                    resource.type(),
+                    resource.name(),
+                    resource.prefixed(),
+                    one.grant().operations().stream().map(Operation::name).collect(Collectors.joining("-"))));
+        }
+        return new SourceProblem(String.join(" ", entries), "upgrade mirrorctl, which then prints the missing grants")
+                .stored();
+    }
+
+    private static String entry(Object... fields) {
+        return Stream.of(fields)
+                .map(field -> URLEncoder.encode(field.toString(), StandardCharsets.UTF_8))
+                .collect(Collectors.joining(","));
+    }
+}
