@@ -28,15 +28,16 @@ import org.jspecify.annotations.Nullable;
  * @param ready no item is open or unknown
  * @param items all of them, the most urgent first
  * @param command applies the settings of all items; null if there are none, or if they cannot be applied now
+ * @param dismissedKeys the broker configs and features that are dismissed one by one
  */
 public record ReadinessReport(
-        boolean ready, List<Item> items, @Nullable String command) {
+        boolean ready, List<Item> items, @Nullable String command, List<String> dismissedKeys) {
     /**
-     * One precaution. Only {@code topics}, {@code others}, {@code steps} and {@code settings} contain names; see {@link ReadinessItem}.
+     * One precaution. Only the lists and {@code settings} contain names; see {@link ReadinessItem}.
      *
      * @param item the word by which it is dismissed
      * @param risk what would happen, or why that is unknown; empty if the item is ready or dismissed
-     * @param topicCount can exceed the size of {@code topics}, and {@code otherCount} that of {@code others}
+     * @param topicCount can exceed the size of {@code topics}; likewise {@code otherCount} and {@code intendedCount}
      */
     public record Item(
             String item,
@@ -48,7 +49,10 @@ public record ReadinessReport(
             List<String> others,
             int otherCount,
             List<ReadinessItem.Step> steps,
-            Map<String, String> settings) {
+            Map<String, String> settings,
+            List<String> intended,
+            int intendedCount,
+            List<String> notChecked) {
         boolean needsAttention() {
             return status == Risk.Status.OPEN || status == Risk.Status.UNKNOWN;
         }
@@ -77,14 +81,25 @@ public record ReadinessReport(
                     result.others().names(),
                     result.others().count(),
                     advised ? result.steps() : List.of(),
-                    advised ? new TreeMap<>(result.settings()) : Map.of()));
+                    advised ? new TreeMap<>(result.settings()) : Map.of(),
+                    result.intended().names(),
+                    result.intended().count(),
+                    result.notChecked().names()));
         });
         Map<String, String> settings = new TreeMap<>();
         items.forEach(item -> settings.putAll(item.settings()));
         StringBuilder command = new StringBuilder("mirrorctl config " + mirror);
         settings.forEach((key, value) -> command.append(" --set ").append(Commands.word(key + "=" + value)));
         return new ReadinessReport(
-                items.stream().noneMatch(Item::needsAttention), items, settings.isEmpty() ? null : command.toString());
+                items.stream().noneMatch(Item::needsAttention),
+                items,
+                settings.isEmpty() ? null : command.toString(),
+                List.of());
+    }
+
+    /** Returns this report with the keys that a mirror's settings dismiss. */
+    public ReadinessReport withDismissedKeys(Map<String, String> config) {
+        return new ReadinessReport(ready, items, command, List.copyOf(Precaution.dismissedKeys(config)));
     }
 
     /** Returns the line of {@code describe}: none unless items are open, and none during an outage of the source. */

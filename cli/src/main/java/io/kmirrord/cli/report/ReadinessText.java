@@ -80,20 +80,37 @@ record ReadinessText(String mirror, ReadinessReport report, boolean all) {
                                 .anyMatch(one -> one.word().equals(item.item())))) {
             lines.add("To accept a risk: "
                     + Commands.bare("mirrorctl config " + mirror + " --set " + Precaution.DISMISSED + "="
-                            + with(Risk.Status.DISMISSED).stream()
-                                    .map(item -> item.item() + ",")
-                                    .collect(Collectors.joining())
-                            + "ITEM"));
+                            + Commands.word(Stream.concat(dismissed().stream(), Stream.of("ITEM"))
+                                    .collect(Collectors.joining(",")))));
         }
-        if (!with(Risk.Status.DISMISSED).isEmpty()) {
-            lines.add("Dismissed: " + words(with(Risk.Status.DISMISSED)));
+        if (!dismissed().isEmpty()) {
+            lines.add("Dismissed: " + String.join(", ", dismissed()));
         }
+        report.items().stream()
+                .filter(item -> item.intendedCount() > 0)
+                .forEach(item -> lines.add(
+                        "Intended by acls.exclude: " + Printable.line(names(item.intended(), item.intendedCount()))));
         if ((all || report.ready()) && !with(Risk.Status.READY).isEmpty()) {
             lines.add("Ready: " + words(with(Risk.Status.READY)));
         }
-        lines.add(
-                "Not checked: client settings, passwords, backups of the state topic, and the source's profile of this cluster.");
+        lines.add("Not checked: " + hiddenSettings()
+                + "client settings, passwords, backups of the state topic, and the source's profile of this cluster.");
         return lines;
+    }
+
+    /** Returns the entries of {@link Precaution#DISMISSED}. */
+    private List<String> dismissed() {
+        return Stream.concat(
+                        with(Risk.Status.DISMISSED).stream().map(Item::item),
+                        report.dismissedKeys().stream().map(key -> Precaution.BROKER_KEY + key))
+                .toList();
+    }
+
+    private String hiddenSettings() {
+        List<String> keys = report.items().stream()
+                .flatMap(item -> item.notChecked().stream())
+                .toList();
+        return keys.isEmpty() ? "" : "hidden broker settings (" + Printable.line(names(keys, keys.size())) + "), ";
     }
 
     private String headline() {

@@ -274,6 +274,34 @@ final class ReadinessCommandTest {
     }
 
     @Test
+    void brokerSettingsAreDismissedOneByOneOnceEveryDaemonKnowsThem() {
+        items.put(
+                Precaution.BROKER_SETTINGS,
+                ReadinessItem.of(Risk.BROKERS_DIFFER, List.of(), List.of("group.version"))
+                        .withNotChecked(List.of("super.users")));
+        items.put(
+                Precaution.ACLS,
+                ReadinessItem.of(Risk.NONE).withIntended(List.of("ALLOW WRITE on topic orders for User:a")));
+        String setting = "check.dismissed=drill,broker-settings:num.partitions";
+        rehearsed("earlier");
+        assertThat(cluster.run("config", "west", "--set", setting).err())
+                .contains("broker-settings:KEY in check.dismissed is unknown to the daemons");
+
+        capabilities.add(Capability.BROKER_SETTINGS_ITEM.listed());
+        rehearsed("earlier");
+        assertThat(cluster.run("config", "west", "--set", "check.dismissed=num.partitions")
+                        .err())
+                .contains("'num.partitions'; accepted:", "broker-settings:KEY");
+        assertThat(cluster.run("config", "west", "--set", setting).exitCode()).isZero();
+        assertThat(check(ExitCode.OK, ExitCode.PARTIAL))
+                .contains(
+                        "--set " + setting + ",ITEM",
+                        "Dismissed: drill, broker-settings:num.partitions",
+                        "Intended by acls.exclude: ALLOW WRITE on topic orders for User:a",
+                        "Not checked: hidden broker settings (super.users), client settings");
+    }
+
+    @Test
     void aProblemOfTheSourceDoesNotHideTheOrderBeforeTheFirstStart() {
         cluster.state.seed(new StateRecord(
                 Samples.desired("west", "orders", Desired.MIRRORING).key(), null));

@@ -10,6 +10,7 @@ import io.kmirrord.daemon.sync.configs.ConfigChange;
 import io.kmirrord.daemon.sync.configs.ConfigRefusal;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.statetopic.kafka.ClusterBrokers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,11 @@ public record PrefixedAdmin(SourceAdmin source, TopicNames names) implements Sou
     @Override
     public SourceAcls acls() {
         return source.acls();
+    }
+
+    @Override
+    public ClusterBrokers brokers() {
+        return source.brokers();
     }
 
     @Override

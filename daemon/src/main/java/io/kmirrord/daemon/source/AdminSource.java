@@ -13,7 +13,9 @@ import io.kmirrord.daemon.sync.groups.AdminGroups;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.protocol.WireException;
+import io.kmirrord.statetopic.kafka.AdminBrokers;
 import io.kmirrord.statetopic.kafka.Answers;
+import io.kmirrord.statetopic.kafka.ClusterBrokers;
 import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
@@ -119,6 +121,11 @@ public final class AdminSource implements SourceAdmin {
     @Override
     public ClusterGroups groups() {
         return groups;
+    }
+
+    @Override
+    public ClusterBrokers brokers() {
+        return new AdminBrokers(this::made);
     }
 
     @Override

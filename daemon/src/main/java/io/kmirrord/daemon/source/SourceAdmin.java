@@ -5,6 +5,7 @@ import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
 import io.kmirrord.daemon.sync.acls.SourceAcls;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
+import io.kmirrord.statetopic.kafka.ClusterBrokers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ public interface SourceAdmin extends AutoCloseable {
 
     /** Its share groups. */
     ClusterGroups shareGroups();
+
+    /** The configs and features of its brokers. */
+    ClusterBrokers brokers();
 
     /** Its quotas and users. */
     ClusterAccounts accounts();

@@ -25,6 +25,7 @@ public final class FakeAdmin implements SourceAdmin {
     private int forgotten;
     private final FakeGroups shares = new FakeGroups();
     private final FakeConfigs configs = new FakeConfigs();
+    private final FakeBrokers brokers = new FakeBrokers(() -> Set.of(1));
     private final FakeAccounts accounts = new FakeAccounts();
     private final FakeAcls acls = new FakeAcls("source");
     private final Map<TopicPartition, List<String>> producers = new HashMap<>();
@@ -86,6 +87,11 @@ public final class FakeAdmin implements SourceAdmin {
     /** Returns the source's quotas and users. */
     public FakeAccounts fakeAccounts() {
         return accounts;
+    }
+
+    @Override
+    public FakeBrokers brokers() {
+        return brokers;
     }
 
     @Override

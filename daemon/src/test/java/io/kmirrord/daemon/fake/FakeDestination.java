@@ -32,7 +32,7 @@ public final class FakeDestination implements DestinationAccess {
     private Map<Integer, Undrained> undrained = Map.of();
     private Set<Integer> fenced = Set.of();
     private Set<Integer> silent = Set.of();
-    private final Map<String, String> brokerConfigs = new HashMap<>();
+    private final FakeBrokers brokerSettings = new FakeBrokers(this::runningBrokers);
     private final Set<String> transactional = new HashSet<>();
     private final Map<String, ReplicaViews> replicaViews = new HashMap<>();
     private int defaultReplicas = 1;
@@ -236,13 +236,14 @@ public final class FakeDestination implements DestinationAccess {
         return CompletableFuture.completedFuture(null);
     }
 
-    public synchronized void brokerConfig(String key, String value) {
-        brokerConfigs.put(key, value);
+    @Override
+    public FakeBrokers brokers() {
+        return brokerSettings;
     }
 
-    @Override
-    public synchronized CompletableFuture<Map<String, String>> brokerConfigs(int broker) {
-        return CompletableFuture.completedFuture(Map.copyOf(brokerConfigs));
+    private Set<Integer> runningBrokers() {
+        Nodes all = nodes().join();
+        return all.brokers().stream().filter(id -> !all.fenced().contains(id)).collect(Collectors.toSet());
     }
 
     /** Sets the topics that have transactional producers. */

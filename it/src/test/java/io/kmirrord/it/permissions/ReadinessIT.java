@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.it.permissions;
 
+import static io.kmirrord.it.permissions.PrintedAdvice.printed;
+import static io.kmirrord.it.permissions.PrintedAdvice.tool;
+import static io.kmirrord.it.permissions.PrintedAdvice.words;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,11 +12,8 @@ import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Metrics;
 import io.kmirrord.it.fixture.Records;
-import io.kmirrord.it.fixture.ToolRun;
-import io.kmirrord.testkit.cluster.KafkaClassPath;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
-import io.kmirrord.testkit.security.SecretFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,9 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.awaitility.core.ConditionFactory;
@@ -39,12 +36,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Tag("applications")
 final class ReadinessIT {
-    private static final Map<String, String> TOOLS = Map.of(
-            "kafka-acls.sh",
-            "org.apache.kafka.tools.AclCommand",
-            "kafka-configs.sh",
-            "org.apache.kafka.tools.ConfigCommand");
-
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
 
@@ -124,7 +115,7 @@ final class ReadinessIT {
         soon().until(() -> openItems() == 9);
         follow(first);
         soon().untilAsserted(() -> assertThat(run("mirrorctl --cluster east check west --strict"))
-                .contains("ok: 7 topics, 1 broker", "Ready for a disaster: 19 ready"));
+                .contains("ok: 7 topics, 1 broker", "Ready for a disaster: 20 ready"));
         soon().untilAsserted(() ->
                 assertThat(run("mirrorctl --cluster east describe west")).doesNotContain("Not ready for a disaster"));
         assertThat(openItems()).isZero();
@@ -172,37 +163,6 @@ final class ReadinessIT {
         for (String command : printed(report, "(?m)^  (mirrorctl --cluster east config .*)")) {
             run(command);
         }
-    }
-
-    private static List<String> printed(String report, String pattern) {
-        return Pattern.compile(pattern)
-                .matcher(report)
-                .results()
-                .map(found -> found.group(1))
-                .toList();
-    }
-
-    private static List<String> words(String command) throws Exception {
-        return new ArrayList<>(ToolRun.program("sh", "-c", "PASSWORD=" + Shop.PASSWORD + "; printf '%s\\n' " + command)
-                .out()
-                .lines()
-                .toList());
-    }
-
-    private static void tool(SecuredDestination site, String command) throws Exception {
-        Path config = site.cluster().dir().resolve("users").resolve(UUID.randomUUID() + ".properties");
-        List<String> words = words(command);
-        words.set(0, Objects.requireNonNull(TOOLS.get(words.get(0)), command));
-        words.addAll(List.of(
-                "--bootstrap-server",
-                site.cluster().bootstrapServers(),
-                "--command-config",
-                SecretFile.write(config, site.cluster().client()).toString()));
-        List<Path> classPath =
-                new ArrayList<>(KafkaClassPath.broker(site.cluster().version()));
-        classPath.addAll(KafkaClassPath.tools(site.cluster().version()));
-        ToolRun run = ToolRun.main(classPath, "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC", words.toArray(String[]::new));
-        assertThat(run.exitCode()).as("%s: %s", command, run).isZero();
     }
 
     /** Keeps a transcript, from which docs/start/prepare.md takes its output. */

@@ -24,6 +24,7 @@ import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
 
 /**
  * Reads broker settings through Kafka's Admin client.
@@ -115,7 +116,11 @@ public record AdminBrokers(Supplier<CompletableFuture<Admin>> admin) implements 
                                 .filter(topic -> !topic.isBlank())
                                 .isPresent())
                         .map(group -> group.getKey().name())
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()))
+                // Without this permission no group config is synced, which the group sync reports.
+                .exceptionallyCompose(problem -> problem.getCause() instanceof AuthorizationException
+                        ? CompletableFuture.completedFuture(Set.of())
+                        : CompletableFuture.failedFuture(problem));
     }
 
     private static CompletableFuture<Map<ConfigResource, Config>> describe(

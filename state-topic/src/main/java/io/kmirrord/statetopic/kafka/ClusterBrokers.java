@@ -21,8 +21,8 @@ public interface ClusterBrokers {
     CompletableFuture<Map<String, FeatureLevel>> features();
 
     /**
-     * Requests the ids of the selected groups that use each feature; a feature without any is omitted. Needs DESCRIBE on the groups, and
-     * DESCRIBE_CONFIGS on share groups.
+     * Requests the ids of the selected groups that use each feature; a feature without any is omitted. Needs DESCRIBE on the groups.
+     * Dead-letter queues are found only with DESCRIBE_CONFIGS on the share groups.
      */
     CompletableFuture<Map<GroupFeature, Set<String>>> groups(Predicate<String> selected);
 }

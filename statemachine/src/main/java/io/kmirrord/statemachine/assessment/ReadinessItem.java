@@ -16,13 +16,22 @@ import java.util.TreeSet;
  * @param others the affected groups, principals or brokers, or the missing permission
  * @param steps to carry out before the settings are applied
  * @param settings the mirror settings that resolve the item; none if the operator must choose
+ * @param intended the differences that the mirror's settings declare, and that do not count against the item
+ * @param notChecked the keys that could not be compared, and that do not count against the item
  */
 public record ReadinessItem(
-        Risk risk, Affected topics, Affected others, List<Step> steps, Map<String, String> settings) {
+        Risk risk,
+        Affected topics,
+        Affected others,
+        List<Step> steps,
+        Map<String, String> settings,
+        Affected intended,
+        Affected notChecked) {
     private static final int MOST_STEPS = 50;
 
     /** Sorted names. {@code count} includes those that were left out to keep an outcome small. */
     public record Affected(List<String> names, int count) {
+        private static final Affected NONE = new Affected(List.of(), 0);
         private static final int MOST_CHARACTERS = 25_000;
 
         public Affected {
@@ -67,6 +76,9 @@ public record ReadinessItem(
         Objects.requireNonNull(others);
         steps = List.copyOf(steps);
         settings = Map.copyOf(settings);
+        // Coordinators before 0.7.0 write neither.
+        intended = Objects.requireNonNullElse(intended, Affected.NONE);
+        notChecked = Objects.requireNonNullElse(notChecked, Affected.NONE);
     }
 
     /** Returns a result about the whole mirror. */
@@ -75,7 +87,8 @@ public record ReadinessItem(
     }
 
     public static ReadinessItem of(Risk risk, Collection<String> topics, Collection<String> others) {
-        return new ReadinessItem(risk, Affected.of(topics), Affected.of(others), List.of(), Map.of());
+        return new ReadinessItem(
+                risk, Affected.of(topics), Affected.of(others), List.of(), Map.of(), Affected.NONE, Affected.NONE);
     }
 
     /** Returns the risk if it affects anything, and otherwise a ready item. */
@@ -86,6 +99,14 @@ public record ReadinessItem(
     /** Returns this with a remedy. If there are many steps, a later check shows the remaining ones. */
     public ReadinessItem resolvedBy(List<Step> first, Map<String, String> changes) {
         return new ReadinessItem(
-                risk, topics, others, first.stream().limit(MOST_STEPS).toList(), changes);
+                risk, topics, others, first.stream().limit(MOST_STEPS).toList(), changes, intended, notChecked);
+    }
+
+    public ReadinessItem withIntended(Collection<String> differences) {
+        return new ReadinessItem(risk, topics, others, steps, settings, Affected.of(differences), notChecked);
+    }
+
+    public ReadinessItem withNotChecked(Collection<String> keys) {
+        return new ReadinessItem(risk, topics, others, steps, settings, intended, Affected.of(keys));
     }
 }

@@ -37,6 +37,10 @@ public enum Risk {
             Status.OPEN,
             "applications would lack their ACLs",
             "sync the ACLs, which lets the source's administrators grant access on the destination"),
+    ACLS_WRITES_EXCLUDED(
+            Status.OPEN,
+            "producers could not write, because acls.exclude has the rules that an earlier migrate-mm2 generated",
+            "apply the settings below, and make the same change in the mirror's file if you use `mirrorctl apply`"),
     ACLS_MAY_LOCK_OUT(
             Status.OPEN,
             "applications would lack their ACLs",
@@ -61,6 +65,10 @@ public enum Risk {
             Status.OPEN,
             "these SCRAM users could not authenticate",
             "create each with its password in the shell variable PASSWORD, or list those that do not move in users.exclude"),
+    BROKERS_DIFFER(
+            Status.OPEN,
+            "applications could fail, because the destination's brokers have other settings",
+            "change each on the destination, or add broker-settings:KEY to check.dismissed if no application relies on it"),
     STATE_LOG_WITHOUT_GAP(
             Status.OPEN,
             "these look like state logs and get no offset gap, so Flink or Spark would skip records",
@@ -134,6 +142,10 @@ public enum Risk {
             Status.UNKNOWN,
             "the source's ACLs do not show what applications need on the destination",
             "grant their permissions with kafka-acls.sh, test them in a drill, and dismiss this item"),
+    BROKERS_NOT_REPORTED(
+            Status.UNKNOWN,
+            "the source reports only a few of its broker settings",
+            "compare the provider's limits with the destination's settings, and dismiss this item"),
     HEALTH_UNKNOWN(
             Status.UNKNOWN,
             "the evidence of the mirror's health is incomplete",

@@ -261,11 +261,12 @@ public final class MirrorSetting {
                             + " takes only the remaining topics. A transaction belongs to the earliest stage that it writes to");
 
     static final Setting<List<String>> CHECK_DISMISSED = TABLE.since(Capability.READINESS)
+            .list()
             .optional(
                     Precaution.DISMISSED,
                     List.of(),
                     Precaution::parse,
-                    "Items of the [readiness report](prepare.md#dismiss-an-item) whose risk you accept, comma-separated, such as `quotas,switchover`");
+                    "Items of the [readiness report](prepare.md#dismiss-an-item) whose risk you accept, comma-separated, such as `quotas,switchover,broker-settings:super.users`");
 
     private MirrorSetting() {}
 
@@ -290,6 +291,12 @@ public final class MirrorSetting {
                         Precaution.DISMISSED,
                         "the item " + item.word() + " of " + Precaution.DISMISSED,
                         new Setting.Since(item.since(), false))));
+        if (!Precaution.dismissedKeys(config).isEmpty()) {
+            requirements.add(new Requirement(
+                    Precaution.DISMISSED,
+                    Precaution.BROKER_KEY + "KEY in " + Precaution.DISMISSED,
+                    new Setting.Since(Precaution.BROKER_SETTINGS.since(), false)));
+        }
         return requirements;
     }
 }

@@ -2,6 +2,7 @@
 package io.kmirrord.statemachine.settings;
 
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +21,7 @@ public enum Precaution {
     ORDER(Capability.READINESS),
     ACLS(Capability.READINESS),
     USERS(Capability.READINESS),
+    BROKER_SETTINGS(Capability.BROKER_SETTINGS_ITEM),
     STATE_LOGS(Capability.READINESS),
     OFFSET_GAP(Capability.READINESS),
     GROUPS(Capability.READINESS),
@@ -33,6 +35,9 @@ public enum Precaution {
 
     /** The mirror setting that lists the items whose risk the operator accepts. */
     public static final String DISMISSED = "check.dismissed";
+
+    /** Precedes the key in an entry of {@link #DISMISSED} that dismisses one broker config or feature. */
+    public static final String BROKER_KEY = "broker-settings:";
 
     private final Capability since;
 
@@ -68,14 +73,27 @@ public enum Precaution {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the broker configs and features that a mirror's settings dismiss one by one, in their order. */
+    public static Set<String> dismissedKeys(Map<String, String> config) {
+        return words(config.getOrDefault(DISMISSED, "")).stream()
+                .filter(Precaution::isBrokerKey)
+                .map(word -> word.substring(BROKER_KEY.length()))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** Any key is accepted, because a source can have those of plugins. */
+    private static boolean isBrokerKey(String word) {
+        return word.matches(BROKER_KEY + "[^\\s=]+");
+    }
+
     static List<String> parse(String text) {
         List<String> accepted = Stream.of(values())
                 .filter(Precaution::isDismissible)
                 .map(Precaution::word)
                 .toList();
-        if (!accepted.containsAll(words(text))) {
-            throw new IllegalArgumentException(
-                    "'" + text + "'; accepted: one or more of " + String.join(", ", accepted) + ", comma-separated");
+        if (!words(text).stream().allMatch(word -> accepted.contains(word) || isBrokerKey(word))) {
+            throw new IllegalArgumentException("'" + text + "'; accepted: one or more of " + String.join(", ", accepted)
+                    + ", " + BROKER_KEY + "KEY, comma-separated");
         }
         return words(text);
     }

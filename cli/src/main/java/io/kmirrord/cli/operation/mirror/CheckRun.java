@@ -91,7 +91,8 @@ record CheckRun(Invocation call, Destination destination, Duration timeout) {
                         .orElse(ReadinessItem.of(running ? Risk.HEALTH_UNKNOWN : Risk.NO_TOPICS)));
         boolean outage = items.values().stream().anyMatch(item -> item.risk() == Risk.SOURCE_UNAVAILABLE);
         Precaution.dismissed(plan.config()).forEach(item -> items.put(item, ReadinessItem.of(Risk.ACCEPTED)));
-        ReadinessReport readiness = ReadinessReport.of(call.mirror(), items, outage);
+        ReadinessReport readiness =
+                ReadinessReport.of(call.mirror(), items, outage).withDismissedKeys(plan.config());
         List<Integer> older = destination.read(view -> DaemonSupport.nodesWithout(
                 view, Capability.OFFSET_GAP, call.clock().millis()));
         if (readiness.command() != null && !older.isEmpty()) {

@@ -5,7 +5,9 @@ import io.kmirrord.daemon.controller.DrainReport;
 import io.kmirrord.daemon.controller.ProducerIdDrain;
 import io.kmirrord.daemon.sync.configs.ReplicaViews;
 import io.kmirrord.protocol.Endpoint;
+import io.kmirrord.statetopic.kafka.AdminBrokers;
 import io.kmirrord.statetopic.kafka.Answers;
+import io.kmirrord.statetopic.kafka.ClusterBrokers;
 import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.kafka.Topics;
 import java.time.Duration;
@@ -20,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
@@ -212,12 +213,8 @@ public record AdminDestination(
     }
 
     @Override
-    public CompletableFuture<Map<String, String>> brokerConfigs(int broker) {
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker));
-        return Answers.future(admin.describeConfigs(List.of(resource)).all())
-                .thenApply(configs -> Objects.requireNonNull(configs.get(resource)).entries().stream()
-                        .collect(Collectors.toMap(
-                                ConfigEntry::name, entry -> Objects.requireNonNullElse(entry.value(), ""))));
+    public ClusterBrokers brokers() {
+        return new AdminBrokers(() -> CompletableFuture.completedFuture(admin));
     }
 
     @Override

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.coordinator.job;
 import io.kmirrord.daemon.controller.DrainReport;
 import io.kmirrord.daemon.sync.configs.ReplicaViews;
 import io.kmirrord.protocol.Endpoint;
+import io.kmirrord.statetopic.kafka.ClusterBrokers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -44,8 +45,8 @@ public interface DestinationAccess {
     /** Requests {@code default.replication.factor} of a running broker. */
     CompletableFuture<Integer> defaultReplicationFactor(int broker);
 
-    /** Requests the configs of a running broker. A value that Kafka hides, such as those of plugins, is empty. */
-    CompletableFuture<Map<String, String>> brokerConfigs(int broker);
+    /** Returns the reader of the brokers' configs and features. */
+    ClusterBrokers brokers();
 
     /** Requests the configs of topics from every running broker that has a replica. A topic that does not exist is omitted. */
     CompletableFuture<Map<String, ReplicaViews>> replicaConfigs(Set<String> names);

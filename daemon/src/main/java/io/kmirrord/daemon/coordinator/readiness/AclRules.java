@@ -2,10 +2,14 @@
 package io.kmirrord.daemon.coordinator.readiness;
 
 import io.kmirrord.daemon.source.profile.SourcePolicy;
+import io.kmirrord.daemon.sync.acls.AclTexts;
+import io.kmirrord.daemon.sync.acls.TopicGrants;
+import io.kmirrord.daemon.sync.acls.WriteScope;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
 import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.settings.AclRule;
 import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.TopicNames;
@@ -20,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -54,55 +59,104 @@ record AclRules(Reads reads) {
         reads.facts.running().forEach(topic -> topics.put(names.source(topic).orElse(topic), topic));
         List<AclBinding> needed = ofApplications(source.orElse(Set.of()), topics);
         if (local.isEmpty()) {
-            return item(Risk.NO_AUTHORIZER, needed, topics);
+            return item(Risk.NO_AUTHORIZER, needed, topics, acl -> false);
         }
         if (needed.isEmpty() || names.hasPrefix()) {
             return ReadinessItem.of(Risk.ACLS_NOT_COMPARABLE);
         }
-        AclSettings settings = reads.facts.settings().acls();
-        AclScope notExcluded = new AclScope(new AclSettings(false, List.of(), settings.excludes(), 0).declaredOrAll());
-        List<AclBinding> missing = needed.stream()
-                .filter(notExcluded::means)
-                .filter(acl -> !local.get().contains(acl))
+        AclSettings stored = reads.facts.settings().acls();
+        AclSettings settings = stored.withoutMigrationExcludes().orElse(stored);
+        WriteScope writes = writeScope(settings);
+        NarrowGrants narrow = new NarrowGrants(
+                reads.facts.running(), local.get(), acl -> includesOurs(acl.pattern()) || writes.isExceededBy(acl));
+        List<AclBinding> lacking = needed.stream()
+                .filter(acl -> !local.get().contains(acl) && !narrow.isReplaced(acl))
                 .toList();
+        Predicate<AclBinding> excluded = excludedBy(settings);
+        List<AclBinding> missing = lacking.stream().filter(excluded.negate()).toList();
+        Map<String, String> changes = new TreeMap<>();
+        if (missing.stream().anyMatch(excludedBy(stored))) {
+            changes.put(
+                    "acls.exclude",
+                    settings.excludes().stream().map(AclRule::text).collect(Collectors.joining(",")));
+            changes.put(AclSettings.WRITE_SCOPE, "mirrored");
+        }
+        return advice(missing, settings, narrow, changes, topics)
+                .withIntended(lacking.stream()
+                        .filter(acl -> isAllow(acl) && excluded.test(acl))
+                        .map(AclTexts::of)
+                        .toList());
+    }
+
+    private static Predicate<AclBinding> excludedBy(AclSettings settings) {
+        AclScope others = new AclScope(new AclSettings(false, List.of(), settings.excludes(), 0).declaredOrAll());
+        return acl -> !others.means(acl);
+    }
+
+    private WriteScope writeScope(AclSettings settings) {
+        if (settings.writes() == AclSettings.Writes.ALL) {
+            return WriteScope.UNRESTRICTED;
+        }
+        Set<String> listed =
+                reads.destination(Reads.Permission.TOPICS, parts -> parts.acls().topics());
+        Set<String> mirrored = reads.destination(
+                Reads.Permission.TOPICS,
+                parts -> parts.topic().read(view -> WriteScope.mirroredTopics(view, reads.calls.mirror())));
+        return WriteScope.of(
+                mirrored,
+                listed,
+                List.of(reads.calls.parts().stateTopic(), reads.calls.parts().progressTopic()));
+    }
+
+    /** @param repair the settings that replace the exclusions of an earlier migrate-mm2, if those hide a missing ACL */
+    private ReadinessItem advice(
+            List<AclBinding> missing,
+            AclSettings settings,
+            NarrowGrants narrow,
+            Map<String, String> repair,
+            NavigableMap<String, String> topics) {
         AclScope scope = new AclScope(settings);
         SourcePolicy policy = reads.sourceAdmin().acls().policy();
+        Predicate<AclBinding> safe = acl -> isSyncable(acl) && !narrow.isBroad(acl);
         List<AclBinding> unsynced = missing.stream()
+                .filter(safe)
                 .filter(acl -> !settings.enabled() || !scope.means(acl) || !policy.allows(acl))
                 .toList();
-        List<AclBinding> syncable = unsynced.stream().filter(this::isSyncable).toList();
-        if (syncable.isEmpty()) {
-            return item(
-                    missing.stream().allMatch(this::isSyncable) ? Risk.ACLS_MISSING : Risk.ACLS_MANUAL,
-                    missing,
-                    topics);
-        }
-        String rules = rules(syncable, source.orElseThrow());
-        if (rules.length()
-                        + reads.facts.config().getOrDefault("acls.include", "").length()
-                > LONGEST_RULES) {
-            return item(Risk.ACLS_TOO_MANY, missing, topics);
+        String rules = rules(unsynced, reads.acls(Place.SOURCE).orElse(Set.of()));
+        String included = reads.facts.config().getOrDefault("acls.include", "");
+        if (!unsynced.isEmpty() && rules.length() + included.length() > LONGEST_RULES) {
+            return item(Risk.ACLS_TOO_MANY, missing, topics, narrow::isBroad).resolvedBy(List.of(), repair);
         }
         List<Step> steps = new ArrayList<>();
-        if (!syncable.stream().allMatch(policy::allows)) {
+        if (!unsynced.stream().allMatch(policy::allows)) {
             steps.add(new Step(Place.PROFILE, "acls.allowed=" + rules));
         }
-        Map<String, String> changes = new TreeMap<>();
-        if (!settings.enabled()) {
+        Map<String, String> changes = new TreeMap<>(repair);
+        if (!unsynced.isEmpty() && !settings.enabled()) {
             changes.put("acls.sync.enabled", "true");
         }
-        if (!syncable.stream().allMatch(scope::means)) {
-            changes.put(
-                    "acls.include",
-                    settings.includes().isEmpty() ? rules : reads.facts.config().get("acls.include") + "," + rules);
+        if (!unsynced.stream().allMatch(scope::means)) {
+            changes.put("acls.include", settings.includes().isEmpty() ? rules : included + "," + rules);
         }
-        if (changes.isEmpty() || !mayAllowEveryone()) {
-            return item(Risk.ACLS_NOT_SYNCED, missing, topics).resolvedBy(steps, changes);
+        List<Step> grants = narrow.replacements(missing);
+        Risk risk;
+        if ((!changes.isEmpty() || !grants.isEmpty()) && mayAllowEveryone()) {
+            risk = Risk.ACLS_MAY_LOCK_OUT;
+            if (!changes.isEmpty()) {
+                StringBuilder command = new StringBuilder("mirrorctl config " + reads.calls.mirror());
+                changes.forEach((key, value) -> command.append(" --set ").append(Commands.word(key + "=" + value)));
+                steps.add(new Step(Place.DESTINATION, command.toString()));
+                changes.clear();
+            }
+        } else if (!repair.isEmpty()) {
+            risk = Risk.ACLS_WRITES_EXCLUDED;
+        } else if (!unsynced.isEmpty()) {
+            risk = Risk.ACLS_NOT_SYNCED;
+        } else {
+            risk = missing.stream().allMatch(safe) ? Risk.ACLS_MISSING : Risk.ACLS_MANUAL;
         }
-        StringBuilder command = new StringBuilder("mirrorctl config " + reads.calls.mirror());
-        changes.forEach((key, value) -> command.append(" --set ").append(Commands.word(key + "=" + value)));
-        steps.add(new Step(Place.DESTINATION, command.toString()));
-        return item(Risk.ACLS_MAY_LOCK_OUT, missing, topics).resolvedBy(steps, Map.of());
+        steps.addAll(grants);
+        return item(risk, missing, topics, narrow::isBroad).resolvedBy(steps, changes);
     }
 
     /** The first ACL on a resource would then lock out the daemons. Kafka shows that this config is set, but hides its value. */
@@ -130,7 +184,9 @@ record AclRules(Reads reads) {
                 .toList();
     }
 
-    private static ReadinessItem item(Risk risk, List<AclBinding> acls, NavigableMap<String, String> topics) {
+    /** @param named selects the ACLs that are named in full; of the others, only the principal is */
+    private static ReadinessItem item(
+            Risk risk, List<AclBinding> acls, NavigableMap<String, String> topics, Predicate<AclBinding> named) {
         return ReadinessItem.ifAny(
                 risk,
                 acls.stream()
@@ -138,21 +194,17 @@ record AclRules(Reads reads) {
                         .distinct()
                         .flatMap(pattern -> matching(pattern, topics).stream())
                         .toList(),
-                principals(acls.stream()));
+                Stream.concat(
+                                principals(acls.stream()).stream(),
+                                acls.stream().filter(named).map(AclTexts::of))
+                        .toList());
     }
 
     /** @param topics the destination's names by the source's */
     private static Collection<String> matching(ResourcePattern pattern, NavigableMap<String, String> topics) {
-        String name = pattern.name();
-        if (pattern.resourceType() != ResourceType.TOPIC) {
-            return List.of();
-        }
-        if (pattern.patternType() == PatternType.PREFIXED) {
-            return topics.subMap(name, name + Character.MAX_VALUE).values();
-        }
-        return name.equals(ANY)
-                ? topics.values()
-                : topics.subMap(name, true, name, true).values();
+        return TopicGrants.matching(pattern, topics.navigableKeySet()).stream()
+                .map(topics::get)
+                .toList();
     }
 
     /** The sync never adds a DENY for everyone. */

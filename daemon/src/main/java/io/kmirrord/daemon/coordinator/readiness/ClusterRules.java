@@ -10,6 +10,7 @@ import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
 import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.brokers.BrokerConfig;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -110,9 +111,9 @@ record ClusterRules(Reads reads) {
         List<String> enabled = new ArrayList<>();
         List<String> unread = new ArrayList<>();
         reads.brokers().forEach((broker, configs) -> {
-            String value = configs.get("auto.create.topics.enable");
-            if (!"false".equals(value)) {
-                (value == null ? unread : enabled).add("broker " + broker);
+            BrokerConfig config = configs.get("auto.create.topics.enable");
+            if (config == null || !config.value().equals("false")) {
+                (config == null ? unread : enabled).add("broker " + broker);
             }
         });
         return enabled.isEmpty()

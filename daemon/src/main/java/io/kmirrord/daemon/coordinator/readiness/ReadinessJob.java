@@ -142,6 +142,7 @@ public final class ReadinessJob {
             case ORDER -> new ConsistencyRules(reads, transactional).order();
             case ACLS -> new AclRules(reads).acls();
             case USERS -> new AccountRules(reads).users();
+            case BROKER_SETTINGS -> new BrokerRules(reads).settings();
             case QUOTAS -> new AccountRules(reads).quotas();
             case STATE_LOGS -> consumers.stateLogs();
             case OFFSET_GAP -> consumers.offsetGap();

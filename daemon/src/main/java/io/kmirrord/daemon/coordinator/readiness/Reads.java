@@ -19,6 +19,7 @@ import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
 import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.brokers.BrokerConfig;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
@@ -91,7 +92,7 @@ final class Reads {
     private final Once<Source> source = new Once<>();
     private final Once<Map<String, DestinationAccess.Topic>> topics = new Once<>();
     private final Once<Map<String, ConfigAnswer>> configs = new Once<>();
-    private final Once<Map<Integer, Map<String, String>>> brokers = new Once<>();
+    private final Once<Map<Integer, Map<String, BrokerConfig>>> brokers = new Once<>();
     private final Once<Optional<Set<AclBinding>>> sourceAcls = new Once<>();
     private final Once<Optional<Set<AclBinding>>> destinationAcls = new Once<>();
     private final Once<Optional<SourceSite>> site = new Once<>();
@@ -208,20 +209,15 @@ final class Reads {
     }
 
     /** Returns the configs of the destination's brokers; those of a fenced broker are empty. */
-    Map<Integer, Map<String, String>> brokers() {
+    Map<Integer, Map<String, BrokerConfig>> brokers() {
         return brokers.get(() -> {
             DestinationAccess.Nodes nodes =
                     destination(Permission.CLUSTER, parts -> parts.destination().nodes());
-            Map<Integer, Map<String, String>> found = new TreeMap<>();
-            for (int broker : nodes.brokers()) {
-                found.put(
-                        broker,
-                        nodes.fenced().contains(broker)
-                                ? Map.of()
-                                : destination(
-                                        Permission.CLUSTER_CONFIGS,
-                                        parts -> parts.destination().brokerConfigs(broker)));
-            }
+            Map<Integer, Map<String, BrokerConfig>> found = new TreeMap<>();
+            found.putAll(destination(
+                    Permission.CLUSTER_CONFIGS,
+                    parts -> parts.destination().brokers().configs()));
+            nodes.brokers().forEach(broker -> found.putIfAbsent(broker, Map.of()));
             return found;
         });
     }

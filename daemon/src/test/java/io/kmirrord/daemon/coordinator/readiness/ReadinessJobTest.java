@@ -60,7 +60,7 @@ final class ReadinessJobTest {
     void mirror() {
         set(Map.of());
         site.destination.nodes(Set.of(1, 2, 3), Set.of(1));
-        site.destination.brokerConfig("auto.create.topics.enable", "true");
+        site.destination.brokers().set("auto.create.topics.enable", "true");
         topic("orders", Desired.MIRRORING);
     }
 
@@ -132,7 +132,15 @@ final class ReadinessJobTest {
         assertThat(job.summary().open()).containsExactly("transactions", "order", "auto-create", "drill");
         assertThat(job.summary().unknown())
                 .containsExactly(
-                        "topics", "acls", "users", "offset-gap", "min-isr", "quotas", "failback", "switchover");
+                        "topics",
+                        "acls",
+                        "users",
+                        "broker-settings",
+                        "offset-gap",
+                        "min-isr",
+                        "quotas",
+                        "failback",
+                        "switchover");
     }
 
     @Test
@@ -188,7 +196,7 @@ final class ReadinessJobTest {
         assertThat(expect(Precaution.ACLS, Risk.ACLS_MANUAL, "orders").settings())
                 .isEmpty();
         source.fakeAcls().put(FakeAcls.read("orders", "User:app"));
-        site.destination.brokerConfig("allow.everyone.if.no.acl.found", "");
+        site.destination.brokers().set("allow.everyone.if.no.acl.found", "");
         assertThat(expect(Precaution.ACLS, Risk.ACLS_MAY_LOCK_OUT, "orders").settings())
                 .isEmpty();
         site.acls.refuse(new AclRefusal(AclRefusal.Kind.NO_AUTHORIZER, "none"));
@@ -292,7 +300,7 @@ final class ReadinessJobTest {
 
     @Test
     void anAbsentBrokerLeavesAutomaticCreationUnknown() {
-        site.destination.brokerConfig("auto.create.topics.enable", "false");
+        site.destination.brokers().set("auto.create.topics.enable", "false");
         expect(Precaution.AUTO_CREATE, Risk.NONE);
         site.destination.down(Set.of(3), Set.of());
         assertThat(expect(Precaution.AUTO_CREATE, Risk.DESTINATION_UNREAD)

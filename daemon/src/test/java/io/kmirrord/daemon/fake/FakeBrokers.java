@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.fake;
+
+import io.kmirrord.statemachine.brokers.BrokerConfig;
+import io.kmirrord.statemachine.brokers.FeatureLevel;
+import io.kmirrord.statemachine.brokers.GroupFeature;
+import io.kmirrord.statetopic.kafka.ClusterBrokers;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Broker configs, features and group protocols of a cluster in memory. Thread-safe by one lock. */
+public final class FakeBrokers implements ClusterBrokers {
+    private final Supplier<Set<Integer>> running;
+    private final Map<String, BrokerConfig> configs = new HashMap<>(
+            Map.of("transaction.max.timeout.ms", new BrokerConfig("900000", false, BrokerConfig.Origin.DEFAULT)));
+    private final Map<String, FeatureLevel> features = new HashMap<>();
+    private final Map<String, GroupFeature> groups = new HashMap<>();
+
+    /** @param running supplies the ids of the running brokers, which all have the same configs */
+    public FakeBrokers(Supplier<Set<Integer>> running) {
+        this.running = running;
+    }
+
+    /** Sets a config in the brokers' files; an empty value stands for a hidden one. */
+    public synchronized void set(String key, String value) {
+        configs.put(key, new BrokerConfig(value, value.isEmpty(), BrokerConfig.Origin.FILE));
+    }
+
+    /** Stops reporting a config. */
+    public synchronized void remove(String key) {
+        configs.remove(key);
+    }
+
+    public synchronized void feature(String name, FeatureLevel level) {
+        features.put(name, level);
+    }
+
+    public synchronized void group(String id, GroupFeature feature) {
+        groups.put(id, feature);
+    }
+
+    @Override
+    public CompletableFuture<Map<Integer, Map<String, BrokerConfig>>> configs() {
+        Set<Integer> ids = running.get();
+        synchronized (this) {
+            return CompletableFuture.completedFuture(
+                    ids.stream().collect(Collectors.toMap(id -> id, id -> Map.copyOf(configs))));
+        }
+    }
+
+    @Override
+    public synchronized CompletableFuture<Map<String, FeatureLevel>> features() {
+        return CompletableFuture.completedFuture(Map.copyOf(features));
+    }
+
+    @Override
+    public synchronized CompletableFuture<Map<GroupFeature, Set<String>>> groups(Predicate<String> selected) {
+        return CompletableFuture.completedFuture(groups.keySet().stream()
+                .filter(selected)
+                .collect(Collectors.groupingBy(groups::get, Collectors.toSet())));
+    }
+}
