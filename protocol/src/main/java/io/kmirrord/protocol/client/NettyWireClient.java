@@ -31,6 +31,8 @@ public final class NettyWireClient implements WireClient {
     private final KnownCluster cluster;
     private final Links links;
     private final LeaderWatch watch;
+    private final SharedLookups<OffsetSpec, ListedOffset> offsets;
+    private final SharedLookups<EpochQuery, EpochEnd> epochEnds;
     private final Set<NettyFetchSession> sessions = ConcurrentHashMap.newKeySet();
     private final Set<NettyParallelFetches> parallel = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
@@ -41,6 +43,8 @@ public final class NettyWireClient implements WireClient {
         this.cluster = new KnownCluster(config.clusterId());
         this.links = new Links(config, resources, cluster);
         this.watch = new LeaderWatch(this, cluster, resources.nextLoop());
+        this.offsets = new SharedLookups<>(new ListOffsetsLookup(links, config.requestTimeout()));
+        this.epochEnds = new SharedLookups<>(new EpochEndLookup(links, config.requestTimeout()));
     }
 
     /**
@@ -74,13 +78,13 @@ public final class NettyWireClient implements WireClient {
     @Override
     public CompletableFuture<Map<TopicPartition, ListedOffset>> listOffsets(
             Map<TopicPartition, OffsetSpec> partitions) {
-        return lookUp(partitions, new ListOffsetsLookup(links, config.requestTimeout()));
+        return lookUp(partitions, offsets);
     }
 
     @Override
     public CompletableFuture<Map<TopicPartition, EpochEnd>> endOffsetsForEpoch(
             Map<TopicPartition, EpochQuery> partitions) {
-        return lookUp(partitions, new EpochEndLookup(links, config.requestTimeout()));
+        return lookUp(partitions, epochEnds);
     }
 
     @Override
