@@ -99,6 +99,7 @@ public final class ClientSettings {
         Map<String, Object> settings = producer(config, "kmirrord-state-writer-" + nodeId);
         settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, transactionalId(config, nodeId));
         settings.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, timeoutMs);
+        settings.put(ProducerConfig.RETRY_BACKOFF_MS_CONFIG, TransactionBackoff.INITIAL_MS);
         // The commit flushes, so this delays nothing. Each further produce request would add a record to the
         // transaction log.
         settings.put(ProducerConfig.LINGER_MS_CONFIG, TRANSACTION_LINGER_MS);

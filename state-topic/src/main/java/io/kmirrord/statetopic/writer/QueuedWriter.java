@@ -16,6 +16,7 @@ import io.kmirrord.statetopic.kafka.Login;
 import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.statetopic.kafka.Threads;
+import io.kmirrord.statetopic.kafka.TransactionBackoff;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,7 @@ public final class QueuedWriter implements StateWriter {
         Map<String, Object> settings = ClientSettings.transactionalProducer(config, nodeId, timeoutMs);
         Ownership ownership = new TimeoutOwnership(config, nodeId, timeoutMs);
         var transactions = new TransactionalDelivery(
-                () -> RoutedClients.producer(settings),
+                () -> TransactionBackoff.of(RoutedClients.producer(settings)),
                 ownership,
                 new AdminOpenTransactions(config),
                 config,
