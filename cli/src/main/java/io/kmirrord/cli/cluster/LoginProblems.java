@@ -29,7 +29,8 @@ final class LoginProblems {
             return CliError.LOGIN_REFUSED.withRemedy(
                     "correct security.protocol in {--command-config}: the listener does not appear to use SASL", why);
         }
-        if (why.contains("invalid_token") || why.contains("invalid token")) {
+        // The rejections of Kafka's token validator and of Strimzi's.
+        if (why.contains("invalid_token") || why.contains("(ErrId: ")) {
             return CliError.LOGIN_REFUSED.withRemedy(
                     "check that the token endpoint in {--command-config} responds, that the brokers accept its issuer and"
                             + " audience, and that the clocks agree",

@@ -278,6 +278,9 @@ final class Mm2MigrationTest {
                         + " | sasl.kerberos.keytab=/k\\nsasl.kerberos.principal=m@X",
                 "OAUTHBEARER | x.OAuthBearerLoginModule required clientId='me' clientSecret=\"hidden\" scope=s;"
                         + " | client.id=me",
+                "OAUTHBEARER | x.M required oauth.scope=s oauth.audience=a oauth.sasl.extension.pool=p;"
+                        + " | scope=s\\nsasl.oauthbearer.audience=a\\nsasl.oauthbearer.extension.pool=p",
+                "OAUTHBEARER | x.M required oauth.access.token.location=\"/t\"; | sasl.oauthbearer.token.file=/t",
                 "PLAIN | x.PlainLoginModule required username=\"${env:USER}\" password=\"hidden\";"
                         + " | # fill in, from ${env:USER}:",
                 "PLAIN | ${file:/etc/x:jaas} | sasl.username=\\n# write to this file: password in sasl.jaas.config"

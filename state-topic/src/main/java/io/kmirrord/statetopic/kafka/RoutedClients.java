@@ -47,6 +47,12 @@ public final class RoutedClients {
     /** The Admin client times its calls out itself. */
     private static final int NETWORK_TIMEOUT_MS = 3_600_000;
 
+    /**
+     * After a failed authentication, the Admin client fails every call until its metadata expires, by default for five minutes. It
+     * requests only the list of brokers.
+     */
+    private static final long METADATA_AGE_MS = 10_000;
+
     private RoutedClients() {}
 
     /**
@@ -54,7 +60,11 @@ public final class RoutedClients {
      *
      * @throws KafkaException if the properties cannot be used
      */
-    public static Admin admin(Map<String, Object> properties) {
+    public static Admin admin(Map<String, Object> given) {
+        Map<String, Object> properties = new HashMap<>(given);
+        if (!"PLAINTEXT".equals(properties.getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "PLAINTEXT"))) {
+            properties.putIfAbsent(AdminClientConfig.METADATA_MAX_AGE_CONFIG, METADATA_AGE_MS);
+        }
         return Routes.in(properties)
                 .map(routes -> admin(new AdminClientConfig(properties), bootstrap(properties), routes))
                 .orElseGet(() -> LiveCredentials.client(properties, AnswerLimit::admin, "client"));

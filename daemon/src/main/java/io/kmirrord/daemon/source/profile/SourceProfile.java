@@ -42,6 +42,9 @@ public record SourceProfile(
 
     private static final int RECONNECT_MAX_MS = 300_000;
 
+    /** An expired token locks no account, and its clients should recover soon after the token endpoint does. */
+    private static final int TOKEN_RECONNECT_MAX_MS = 10_000;
+
     public SourceProfile {
         bootstrap = List.copyOf(bootstrap);
         security = Map.copyOf(security);
@@ -87,7 +90,9 @@ public record SourceProfile(
         all.put(CommonClientConfigs.CONNECTIONS_MAX_IDLE_MS_CONFIG, idleTimeout.toMillis());
         if (!security.isEmpty()) {
             all.put(CommonClientConfigs.RECONNECT_BACKOFF_MS_CONFIG, RECONNECT_MS);
-            all.put(CommonClientConfigs.RECONNECT_BACKOFF_MAX_MS_CONFIG, RECONNECT_MAX_MS);
+            all.put(
+                    CommonClientConfigs.RECONNECT_BACKOFF_MAX_MS_CONFIG,
+                    security.containsKey(OAuthKeys.ID) ? TOKEN_RECONNECT_MAX_MS : RECONNECT_MAX_MS);
         }
         Map<InetSocketAddress, InetSocketAddress> routes = new HashMap<>();
         addresses
