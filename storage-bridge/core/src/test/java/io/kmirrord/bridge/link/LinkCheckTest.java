@@ -81,13 +81,13 @@ final class LinkCheckTest {
 
     @Test
     void anUnknownVersionHasNoAdapter() throws IOException {
-        byte[] version = "version=4.5.0".getBytes(java.nio.charset.StandardCharsets.ISO_8859_1);
+        byte[] version = "version=4.99.0".getBytes(java.nio.charset.StandardCharsets.ISO_8859_1);
         LinkReport report = check(Map.of("kafka/kafka-version.properties", version), "");
         assertThat(report.adapter()).isNull();
         assertThat(report.problems())
                 .singleElement()
                 .asString()
-                .contains("4.5.0")
+                .contains("4.99.0")
                 .contains(Adapter.known());
     }
 
