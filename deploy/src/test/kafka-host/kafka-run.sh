@@ -6,6 +6,7 @@ set -eu
 case $(basename "$0") in
 kafka-topics.sh) main=TopicCommand ;;
 kafka-consumer-groups.sh) main=consumer.group.ConsumerGroupCommand ;;
+kafka-configs.sh) main=ConfigCommand ;;
 kafka-acls.sh) main=AclCommand ;;
 kafka-get-offsets.sh) main=GetOffsetShell ;;
 kafka-transactions.sh) main=TransactionsCommand ;;

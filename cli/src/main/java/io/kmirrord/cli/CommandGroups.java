@@ -20,7 +20,8 @@ public final class CommandGroups {
             new Group(
                     "Everyday commands",
                     List.of("create", "start", "list", "describe", "failover", "end-drill", "failback", "switchover")),
-            new Group("Set up mirrors", List.of("check", "config", "apply", "export", "migrate-mm2", "delete")),
+            new Group(
+                    "Set up mirrors", List.of("setup", "check", "config", "apply", "export", "migrate-mm2", "delete")),
             new Group("Control replication", List.of("pause", "resume", "recover", "sync", "rpo", "stop")),
             new Group("Monitor", List.of("lag", "explain", "history", "diff", "verify")),
             new Group("Plan and migrate", List.of("plan", "promote")),

@@ -17,6 +17,14 @@ final class Examples {
 
     private static final List<Example> ALL = List.of(
             new Example(
+                    "setup",
+                    "Prepare east to mirror west, and west for the way back",
+                    "setup --cluster east --command-config east.properties --peer west --peer-config west.properties --topics 'orders,billing-.*' --offset-gap 0 --out site"),
+            new Example(
+                    "setup",
+                    "Prepare a migration between named clusters",
+                    "setup --cluster east --peer west --topics '.*' --one-way --out site"),
+            new Example(
                     "create",
                     "Define a mirror of the source with profile west",
                     "create west --source west --topics 'orders.*'"),

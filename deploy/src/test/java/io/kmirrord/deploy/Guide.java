@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -53,15 +54,19 @@ final class Guide {
 
     /** Like the other overload, but follows the guide of another release. */
     static void install(KafkaHost at, boolean exchanged, Path pages) throws Exception {
-        // All simulated hosts share one loopback device.
-        Event port = () -> {
+        // The manuals of 0.4.0 and earlier have no start/ directory.
+        String page = Files.isDirectory(pages.resolve("start")) ? "start/install.md" : "install.md";
+        new Guide(at.host(), exchanged, pages)
+                .follow(page, Map.of("systemctl enable --now kmirrord@main", ownPort(at)));
+        at.awaitServing();
+    }
+
+    /** Returns the event that gives a daemon its own address for metrics: all simulated hosts share one loopback device. */
+    static Event ownPort(KafkaHost at) {
+        return () -> {
             Path settings = at.host().path("/etc/kmirrord/main.properties");
             Files.writeString(settings, Files.readString(settings) + "\nhttp.listen=" + at.address() + ":9464\n");
         };
-        // The manuals of 0.4.0 and earlier have no start/ directory.
-        String page = Files.isDirectory(pages.resolve("start")) ? "start/install.md" : "install.md";
-        new Guide(at.host(), exchanged, pages).follow(page, Map.of("systemctl enable --now kmirrord@main", port));
-        at.awaitServing();
     }
 
     /**
@@ -70,7 +75,24 @@ final class Guide {
      * @param before the event just before a command, by command
      */
     void follow(String page, Map<String, Event> before) throws Exception {
-        Matcher blocks = BLOCK.matcher(named(Files.readString(pages.resolve(page))));
+        follow(page, "", before);
+    }
+
+    /**
+     * Like the other overload, but for one section. Returns the output of its commands.
+     *
+     * @param heading the start of a heading of the second level; empty for the whole page
+     */
+    String follow(String page, String heading, Map<String, Event> before) throws Exception {
+        String text = Files.readString(pages.resolve(page));
+        String section = heading.isEmpty()
+                ? text
+                : Arrays.stream(text.split("\n## ", -1))
+                        .filter(one -> one.startsWith(heading))
+                        .findFirst()
+                        .orElseThrow();
+        Matcher blocks = BLOCK.matcher(named(section));
+        StringBuilder screens = new StringBuilder();
         List<String> typed = new ArrayList<>();
         while (blocks.find()) {
             if (blocks.group(1).equals("properties")) {
@@ -78,24 +100,27 @@ final class Guide {
                 continue;
             }
             for (String step : blocks.group(2).split("(?m)^ *\\$ ", -1)) {
-                List<String> lines = plain(step);
+                List<String> lines = plain(step.replace("\\\n", ""));
                 if (!lines.isEmpty()) {
                     before.getOrDefault(lines.get(0), () -> {}).happen();
-                    type(lines.get(0), lines.subList(1, lines.size()));
+                    screens.append(type(lines.get(0), lines.subList(1, lines.size())))
+                            .append('\n');
                     typed.add(lines.get(0));
                 }
             }
         }
         assertThat(typed).as(page).isNotEmpty().containsAll(before.keySet());
+        return screens.toString();
     }
 
     private String named(String text) {
         return exchanged ? text.replace("west", "WEST").replace("east", "west").replace("WEST", "east") : text;
     }
 
-    private void type(String command, List<String> expected) throws IOException, InterruptedException {
+    private String type(String command, List<String> expected) throws IOException, InterruptedException {
         Tool screen = host.type(shell + command);
         String shown = String.join("\n", plain(screen.output()));
+        System.out.println(Instant.now() + " $ " + command + "\n" + shown);
         if (screen.exitCode() != 0) {
             String journal = host.run("journalctl --no-pager --lines 60").output();
             throw new AssertionError("$ " + command + "\n" + shown + "\n\nThe journal:\n" + journal);
@@ -112,6 +137,7 @@ final class Guide {
                         .collect(Collectors.joining(".*", "^", "$")))
                 .collect(Collectors.joining("(?s:.*)"));
         assertThat(shown).as("$ %s", command).containsPattern("(?m)" + answer);
+        return shown;
     }
 
     private void edit(List<String> lines) throws IOException {

@@ -12,12 +12,17 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -29,7 +34,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * A host with a stock Kafka node, before the operator follows the guides: the unit kafka, its jars in /opt/kafka/libs, its tools on the
- * path. The node is a cluster of its own, and kafka-1.NAME its name on all hosts of a test. Not thread-safe.
+ * path. The first node of a cluster is kafka-1.NAME on all hosts of a test. Not thread-safe.
  */
 final class KafkaHost implements AutoCloseable {
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -38,23 +43,33 @@ final class KafkaHost implements AutoCloseable {
 
     private final Host host;
     private final String name;
+    private final int id;
 
-    private KafkaHost(Host host, String name) {
+    private KafkaHost(Host host, String name, int id) {
         this.host = host;
         this.name = name;
+        this.id = id;
     }
 
     /** Starts a host called west or east, and its Kafka node. */
     static KafkaHost start(Path folder, String name) throws IOException, InterruptedException {
-        KafkaHost started = new KafkaHost(Host.boot(folder.resolve(name)), name);
-        started.installKafka();
+        KafkaHost started = boot(folder, name, 1);
+        started.installKafka("");
+        started.awaitServing();
+        return started;
+    }
+
+    /** Starts the host for a node of the cluster west or east, without Kafka. */
+    static KafkaHost boot(Path folder, String name, int id) throws IOException {
+        KafkaHost started = new KafkaHost(Host.boot(folder.resolve(name + "-" + id)), name, id);
         for (String packageName : Packages.NAMES) {
             Files.copy(Packages.deb(packageName), started.host.path("/root/" + packageName + ".deb"));
         }
         return started;
     }
 
-    private void installKafka() throws IOException, InterruptedException {
+    /** Launches the node, with lines that override those of a plaintext cluster of one node. */
+    void installKafka(String settings) throws IOException, InterruptedException {
         Path libs = Files.createDirectories(host.path("/opt/kafka/libs"));
         for (Path jar : KafkaClassPath.tools(Versions.DEFAULT)) {
             Files.copy(jar, libs.resolve(jar.getFileName()));
@@ -62,30 +77,57 @@ final class KafkaHost implements AutoCloseable {
         Path given = Files.createDirectories(host.path("/root/given"));
         try (var files = Files.list(GIVEN)) {
             for (Path file : files.toList()) {
-                String text = Files.readString(file).replace("ADDRESS", address(name));
+                String text = Files.readString(file).replace("ADDRESS", address());
                 Files.writeString(given.resolve(file.getFileName()), text);
             }
         }
+        Files.writeString(given.resolve("server.properties"), settings, StandardOpenOption.APPEND);
         StringBuilder names = new StringBuilder(Files.readString(host.path("/etc/hosts")));
         NAMES.forEach(each ->
-                names.append(address(each)).append(" kafka-1.").append(each).append('\n'));
+                names.append(address(each, 1)).append(" kafka-1.").append(each).append('\n'));
         Files.writeString(host.path("/etc/hosts"), names);
-        host.ok("sh given/install");
-        awaitServing();
+        host.ok("sh given/install kmirrord" + name + "Cluster00A");
     }
 
     /** An address of the loopback device that no other test run uses. */
-    private static String address(String name) {
+    static String address(String name, int id) {
         long run = ProcessHandle.current().pid();
-        return "127." + (1 + run / 250 % 250) + "." + (1 + run % 250) + "." + (1 + NAMES.indexOf(name));
+        return "127." + (1 + run / 250 % 250) + "." + (1 + run % 250) + "."
+                + (NAMES.size() * (id - 1) + 1 + NAMES.indexOf(name));
     }
 
     Host host() {
         return host;
     }
 
+    String name() {
+        return name;
+    }
+
+    /** Returns a new client with all permissions; the caller closes it. */
+    Admin admin() {
+        return Admin.create(Map.<String, Object>of("bootstrap.servers", bootstrapServers()));
+    }
+
+    /** Waits until this node serves requests, and no partition of its cluster is under-replicated. */
+    void awaitInSync() {
+        Eventually.eventually(SOON.multipliedBy(2), () -> {
+            try (Admin admin = admin()) {
+                assertThat(admin.describeCluster().nodes().get()).anyMatch(node -> node.id() == id);
+                Set<String> topics = admin.listTopics(new ListTopicsOptions().listInternal(true))
+                        .names()
+                        .get();
+                assertThat(admin.describeTopics(topics).allTopicNames().get().values())
+                        .flatMap(TopicDescription::partitions)
+                        .allMatch(partition -> partition.leader() != null
+                                && partition.isr().size()
+                                        == partition.replicas().size());
+            }
+        });
+    }
+
     String address() {
-        return address(name);
+        return address(name, id);
     }
 
     String bootstrapServers() {

@@ -63,6 +63,10 @@ final class AdminTopics implements TopicLookup {
         limit = config.timeout().plusSeconds(5);
     }
 
+    Admin admin() {
+        return admin;
+    }
+
     @Override
     public Map<String, DestinationTopic> describe(Collection<String> topics) {
         var found = new TreeMap<String, DestinationTopic>();

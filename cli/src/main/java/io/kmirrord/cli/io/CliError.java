@@ -80,6 +80,7 @@ public enum CliError {
             "pass --offset-gap with more offsets than any partition can lag, such as 1000000000"),
     API_BAD_REQUEST(1040, "invalid request: %s", "correct it; GET /v1/openapi.json describes every route"),
     CANNOT_SERVE(1041, "cannot serve the admin API: %s", "see docs/operate/admin-api.md"),
+    BAD_SETUP(1050, "setup cannot use %s; accepted: %s", "correct the option, then retry"),
 
     UNKNOWN_MIRROR(2001, "mirror '%s' does not exist%s", "run `mirrorctl list` to see the mirrors of this cluster"),
     MIRROR_EXISTS(
@@ -235,6 +236,7 @@ public enum CliError {
             2074,
             "the failover of %s was not confirmed, so nothing was changed: %s",
             "type the requested word at the prompt; in a script, pass --yes"),
+    SETUP_REJECTED(2090, "cannot set up cluster %s: %s; nothing was written", "resolve the cause, then retry"),
 
     NOT_AUTHORIZED(
             3001,

@@ -107,6 +107,24 @@ public final class ClusterOptions {
         return merged;
     }
 
+    /** Like {@link #resolved}, but {@code --cluster} can also name a new cluster that the other options describe. */
+    ClusterOptions resolvedIfDefined(Map<String, String> environment) {
+        boolean described = bootstrap.isPresent()
+                || (commandConfig.isPresent()
+                        && cluster.filter(NamedCluster.names(environment)::contains)
+                                .isEmpty());
+        return described ? this : resolved(environment);
+    }
+
+    /** Returns the options of a second cluster, as if they had been parsed. */
+    static ClusterOptions of(String cluster, Optional<String> bootstrap, Optional<Path> commandConfig) {
+        ClusterOptions options = new ClusterOptions();
+        options.cluster = Optional.of(cluster);
+        options.bootstrap = bootstrap;
+        options.commandConfig = commandConfig;
+        return options;
+    }
+
     /** Returns the options that connect to a named cluster. */
     static ClusterOptions of(NamedCluster definition) {
         ClusterOptions options = new ClusterOptions();
@@ -135,7 +153,7 @@ public final class ClusterOptions {
                 progressTopic.orElse(StateTopicConfig.DEFAULT_PROGRESS_TOPIC)));
     }
 
-    private Optional<Path> commandConfig(Map<String, String> environment) {
+    Optional<Path> commandConfig(Map<String, String> environment) {
         if (cluster.isPresent()) {
             // The variable may hold the credentials of another cluster.
             return commandConfig;

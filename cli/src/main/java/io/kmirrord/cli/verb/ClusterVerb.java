@@ -37,13 +37,18 @@ abstract class ClusterVerb implements Callable<Integer> {
 
     @Override
     public final Integer call() {
-        options = after.or(Program.of(spec).options()).resolved(context().environment());
+        options = resolve(after.or(Program.of(spec).options()));
         try {
             return run();
         } catch (CliException e) {
             List<String> topics = new CommandArguments(this, Optional.empty(), Optional.empty()).list(Field.TOPICS);
             throw options().naming(e.selecting(topics), context().environment());
         }
+    }
+
+    /** Completes the options from the named cluster. */
+    ClusterOptions resolve(ClusterOptions given) {
+        return given.resolved(context().environment());
     }
 
     /** Runs the command and returns the exit code. */

@@ -89,6 +89,7 @@ public final class Verbs {
 
     private static Map<String, Supplier<Object>> all() {
         Map<String, Supplier<Object>> all = new LinkedHashMap<>();
+        all.put("setup", SetupCommand::new);
         all.put("create", () -> new CreateCommand().line());
         all.put("delete", () -> new DeleteCommand().line());
         all.put("list", () -> new ListCommand().line());

@@ -14,40 +14,26 @@ import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statetopic.AclScope;
+import io.kmirrord.statetopic.ApplicationAcls;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
-import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Finds the ACLs that the mirror's applications have only on the source, and the narrowest sync that adds them. An application is a
  * principal with an ACL on one of the mirror's topics. Blocks.
  */
 record AclRules(Reads reads) {
-    private static final String ANY = "*";
-    private static final String EVERYONE = "User:*";
-
-    /** Names that a rule and a properties file can hold without a backslash. */
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9 ._:@=,/*+$-]{1,250}");
-
-    /** Characters of one pattern, below the limit of {@code TopicPatterns}. */
-    private static final int LONGEST_PATTERN = 900;
-
     /** Characters of all rules, well below the limits of a setting and an outcome. */
     private static final int LONGEST_RULES = 50_000;
 
@@ -68,7 +54,9 @@ record AclRules(Reads reads) {
         AclSettings settings = stored.withoutMigrationExcludes().orElse(stored);
         WriteScope writes = writeScope(settings);
         NarrowGrants narrow = new NarrowGrants(
-                reads.facts.running(), local.get(), acl -> includesOurs(acl.pattern()) || writes.isExceededBy(acl));
+                reads.facts.running(),
+                local.get(),
+                acl -> applications().includesOurs(acl.pattern()) || writes.isExceededBy(acl));
         List<AclBinding> lacking = needed.stream()
                 .filter(acl -> !local.get().contains(acl) && !narrow.isReplaced(acl))
                 .toList();
@@ -83,7 +71,7 @@ record AclRules(Reads reads) {
         }
         return advice(missing, settings, narrow, changes, topics)
                 .withIntended(lacking.stream()
-                        .filter(acl -> isAllow(acl) && excluded.test(acl))
+                        .filter(acl -> ApplicationAcls.isAllow(acl) && excluded.test(acl))
                         .map(AclTexts::of)
                         .toList());
     }
@@ -117,12 +105,12 @@ record AclRules(Reads reads) {
             NavigableMap<String, String> topics) {
         AclScope scope = new AclScope(settings);
         SourcePolicy policy = reads.sourceAdmin().acls().policy();
-        Predicate<AclBinding> safe = acl -> isSyncable(acl) && !narrow.isBroad(acl);
+        Predicate<AclBinding> safe = acl -> applications().isSyncable(acl) && !narrow.isBroad(acl);
         List<AclBinding> unsynced = missing.stream()
                 .filter(safe)
                 .filter(acl -> !settings.enabled() || !scope.means(acl) || !policy.allows(acl))
                 .toList();
-        String rules = rules(unsynced, reads.acls(Place.SOURCE).orElse(Set.of()));
+        String rules = ApplicationAcls.rules(unsynced, reads.acls(Place.SOURCE).orElse(Set.of()));
         String included = reads.facts.config().getOrDefault("acls.include", "");
         if (!unsynced.isEmpty() && rules.length() + included.length() > LONGEST_RULES) {
             return item(Risk.ACLS_TOO_MANY, missing, topics, narrow::isBroad).resolvedBy(List.of(), repair);
@@ -167,21 +155,17 @@ record AclRules(Reads reads) {
                 .orElse(true);
     }
 
+    private ApplicationAcls applications() {
+        return new ApplicationAcls(
+                reads.calls.parts().stateTopic(), reads.calls.parts().progressTopic());
+    }
+
     private List<AclBinding> ofApplications(Set<AclBinding> source, NavigableMap<String, String> topics) {
-        Set<String> principals = principals(
-                source.stream().filter(acl -> !matching(acl.pattern(), topics).isEmpty()));
-        // Mirrors, daemons and operators do not move, and each of them is allowed to read the state topic.
-        principals.removeAll(principals(source.stream()
-                .filter(acl -> isAllow(acl)
-                        && acl.pattern().name().equals(reads.calls.parts().stateTopic()))));
-        reads.principal(Place.SOURCE).ifPresent(principals::remove);
-        principals.add(EVERYONE);
-        return source.stream()
-                .filter(acl -> principals.contains(acl.entry().principal()))
-                .filter(acl -> acl.pattern().resourceType() == ResourceType.GROUP
-                        || acl.pattern().resourceType() == ResourceType.TRANSACTIONAL_ID
-                        || !matching(acl.pattern(), topics).isEmpty())
-                .toList();
+        return applications()
+                .among(
+                        source,
+                        pattern -> !matching(pattern, topics).isEmpty(),
+                        reads.principal(Place.SOURCE).map(Set::of).orElse(Set.of()));
     }
 
     /** @param named selects the ACLs that are named in full; of the others, only the principal is */
@@ -195,7 +179,7 @@ record AclRules(Reads reads) {
                         .flatMap(pattern -> matching(pattern, topics).stream())
                         .toList(),
                 Stream.concat(
-                                principals(acls.stream()).stream(),
+                                ApplicationAcls.principals(acls.stream()).stream(),
                                 acls.stream().filter(named).map(AclTexts::of))
                         .toList());
     }
@@ -205,98 +189,5 @@ record AclRules(Reads reads) {
         return TopicGrants.matching(pattern, topics.navigableKeySet()).stream()
                 .map(topics::get)
                 .toList();
-    }
-
-    /** The sync never adds a DENY for everyone. */
-    private boolean isSyncable(AclBinding acl) {
-        boolean harmful = isAllow(acl)
-                ? includesOurs(acl.pattern())
-                : acl.entry().principal().equals(EVERYONE);
-        return !harmful
-                && PLAIN.matcher(acl.pattern().name()).matches()
-                && PLAIN.matcher(acl.entry().principal()).matches();
-    }
-
-    /** An ALLOW on such a pattern would let an application change internal topics or fence the daemons. */
-    private boolean includesOurs(ResourcePattern pattern) {
-        String name = pattern.name();
-        List<String> ours = switch (pattern.resourceType()) {
-            case TOPIC ->
-                List.of(
-                        "__",
-                        reads.calls.parts().stateTopic(),
-                        reads.calls.parts().progressTopic());
-            case TRANSACTIONAL_ID -> List.of("kmirrord-");
-            default -> List.of();
-        };
-        return ours.stream()
-                .anyMatch(own -> name.equals(ANY)
-                        || name.startsWith(own)
-                        || (pattern.patternType() == PatternType.PREFIXED && own.startsWith(name)));
-    }
-
-    /** Selects the principals' DENYs too, without which an ALLOW would grant more than on the source. */
-    private static String rules(List<AclBinding> acls, Set<AclBinding> source) {
-        List<String> rules = new ArrayList<>();
-        for (ResourceType type : List.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID)) {
-            List<AclBinding> ofType = acls.stream()
-                    .filter(acl -> acl.pattern().resourceType() == type)
-                    .toList();
-            if (ofType.isEmpty()) {
-                continue;
-            }
-            String word = type.name().toLowerCase(Locale.ROOT).replace('_', '-');
-            Set<String> principals = principals(ofType.stream());
-            List<String> names = alternatives(ofType.stream()
-                    .filter(AclRules::isAllow)
-                    .map(AclBinding::pattern)
-                    .map(pattern ->
-                            escaped(pattern.name()) + (pattern.patternType() == PatternType.PREFIXED ? ".*" : ""))
-                    .distinct()
-                    .sorted());
-            for (String some : anyOf(principals)) {
-                names.forEach(pattern -> rules.add(word + ";" + pattern + ";*;*;" + some));
-            }
-            Set<String> denied =
-                    principals(source.stream().filter(acl -> acl.pattern().resourceType() == type && !isAllow(acl)));
-            if (!principals.contains(EVERYONE)) {
-                denied.removeIf(principal -> !principals.contains(principal) && !principal.equals(EVERYONE));
-            }
-            if (!denied.isEmpty()) {
-                (principals.contains(EVERYONE) ? List.of(ANY) : anyOf(denied))
-                        .forEach(some -> rules.add(word + ";*;*;deny;" + some));
-            }
-        }
-        return String.join(",", rules);
-    }
-
-    private static List<String> anyOf(Set<String> principals) {
-        return alternatives(principals.stream().map(AclRules::escaped));
-    }
-
-    /** Joins patterns into as few as their length allows. */
-    private static List<String> alternatives(Stream<String> patterns) {
-        List<String> joined = new ArrayList<>();
-        for (String pattern : patterns.toList()) {
-            int last = joined.size() - 1;
-            if (last < 0 || joined.get(last).length() + pattern.length() >= LONGEST_PATTERN) {
-                joined.add(pattern);
-            } else {
-                joined.set(last, joined.get(last) + "|" + pattern);
-            }
-        }
-        return joined;
-    }
-
-    private static String escaped(String name) {
-        return name.replaceAll("[.*+$]", "[$0]");
-    }
-
-    private static boolean isAllow(AclBinding acl) {
-        return acl.entry().permissionType() == AclPermissionType.ALLOW;
-    }
-
-    private static Set<String> principals(Stream<AclBinding> acls) {
-        return acls.map(acl -> acl.entry().principal()).collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.setup;
+
+import io.kmirrord.statemachine.OffsetGaps;
+import io.kmirrord.statemachine.permission.Coverage;
+import io.kmirrord.statemachine.permission.Resource;
+import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.statemachine.permission.Scope;
+import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.settings.Printable;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists the points that a reviewer must know, and the steps that remain. Reads only whether the supplied credentials exist. */
+record Advice(Site site, Layout layout, Passwords passwords) {
+    List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        SetupOptions options = site.options();
+        if (!options.topicsAllowed().equals("*")) {
+            String wider = Stream.of(options.topicsAllowed().split(",", -1))
+                    .map(entry -> entry.replaceFirst("(?<=[^._*-])[._*-].*|(?<![*])$", "*"))
+                    .distinct()
+                    .collect(Collectors.joining(","));
+            notes.add("The bridge allows only the topics " + options.topicsAllowed()
+                    + ", and widening that later needs a rolling restart. To leave room, repeat this command with `--topics-allowed "
+                    + (wider.equals(options.topicsAllowed()) ? "" : Commands.word(wider) + "` or `--topics-allowed ")
+                    + "'*'`.");
+        }
+        List<String> unmatched = options.topics().unmatchedBy(site.source().topics());
+        if (!unmatched.isEmpty()) {
+            notes.add("No topic on " + options.source() + " matches " + String.join(", ", unmatched) + " yet.");
+        }
+        if (site.clusters().stream().anyMatch(cluster -> !site.grants(cluster).isEmpty())) {
+            wideGrants(notes);
+        }
+        if (options.mirror().acls().enabled()) {
+            notes.add("The mirror syncs the applications' ACLs, which lets the administrators of " + options.source()
+                    + " grant them access on " + options.destination()
+                    + ". If another tool manages the ACLs, repeat this command with `--set " + Site.ACL_SYNC
+                    + "=false`.");
+        }
+        site.clusters().forEach(cluster -> security(cluster, notes));
+        site.installed().forEach(cluster -> nodes(cluster, notes));
+        return notes;
+    }
+
+    private void wideGrants(List<String> notes) {
+        List<String> topics = site.options().topics().texts();
+        topics.forEach(pattern -> inexact(Resource.Type.TOPIC, pattern).ifPresent(notes::add));
+        site.options()
+                .mirror()
+                .groups()
+                .includes()
+                .forEach(pattern -> inexact(Resource.Type.GROUP, pattern).ifPresent(notes::add));
+        List<String> prefixes = site.options().topicResources().stream()
+                .filter(resource -> resource.prefixed() || resource.isWildcard())
+                .map(Resource::text)
+                .toList();
+        if (!prefixes.isEmpty()) {
+            notes.add("An ACL cannot select the suffix " + Scope.RECOVERED
+                    + ", so the recovery role can create and write " + String.join(" and ", prefixes)
+                    + ". Give its credentials only to the people who repair after a failover.");
+        }
+    }
+
+    private static Optional<String> inexact(Resource.Type type, String pattern) {
+        return Optional.of(Coverage.of(type, pattern))
+                .filter(coverage -> !coverage.exact())
+                .map(coverage ->
+                        "An ACL cannot express the pattern " + Commands.word(pattern) + ", so the grants cover "
+                                + coverage.resources().stream()
+                                        .map(Resource::text)
+                                        .distinct()
+                                        .collect(Collectors.joining(" and "))
+                                + ". To narrow them, use names and patterns of the form PREFIX.*.");
+    }
+
+    private void security(ClusterFacts cluster, List<String> notes) {
+        ClientSecurity security = cluster.security();
+        if (cluster.mayAllowEveryone() && !site.grants(cluster).isEmpty()) {
+            notes.add(cluster.name() + (cluster.brokers().configs().isEmpty() ? " may set " : " sets ")
+                    + ClusterFacts.ALLOW_EVERYONE + ", so the first ACL on a resource can lock out its clients. "
+                    + GrantsScript.FILE + " stops before such an ACL, and explains the choices.");
+        }
+        if (cluster.acls().isPresent()
+                && site.accounts(cluster).stream()
+                        .anyMatch(account -> account.principal().isEmpty())) {
+            notes.add(
+                    cluster.name()
+                            + " has an authorizer, but this listener does not authenticate, so no ACLs are generated. If User:ANONYMOUS lacks permissions, use another listener.");
+        }
+        if (!security.verifiesHosts()
+                && site.accounts(cluster).stream().anyMatch(account -> account.role() == Role.MIRROR)) {
+            notes.add(
+                    "The client file of " + cluster.name()
+                            + " disables host name verification, which a source profile cannot. Each broker's certificate must contain its advertised name.");
+        }
+        if (security.exposesCredentials()) {
+            notes.add("Clients send their credentials for " + cluster.name()
+                    + " without TLS. Prefer an encrypted listener and token endpoint.");
+        }
+        if (security.mechanism().equals(ClientSecurity.OAUTH)
+                || security.mechanism().equals(ClientSecurity.KERBEROS)) {
+            notes.add("The files for " + cluster.name() + " authenticate with each principal's name as its "
+                    + (security.mechanism().equals(ClientSecurity.OAUTH) ? "OAuth client id" : "Kerberos principal")
+                    + ". Edit them if the brokers map names.");
+        }
+    }
+
+    private static void nodes(ClusterFacts cluster, List<String> notes) {
+        if (!cluster.lowDisks().isEmpty()) {
+            notes.add(
+                    "On " + cluster.name() + ", a log directory of " + KafkaVersions.named(cluster.lowDisks())
+                            + " has less than 10 GiB or 5% free, which stops replication. Free space, or add disk.floor.bytes to bridge.properties before the restart.");
+        }
+        if (!cluster.versions().newer().isEmpty()) {
+            notes.add("On " + cluster.name() + ", Kafka may be newer than 4.4 on "
+                    + KafkaVersions.named(cluster.versions().newer()) + ". " + NodeFiles.SCRIPT
+                    + " stops if the bridge does not support it.");
+        }
+    }
+
+    /** @param adminFiles the administrators' client files by cluster, as words of a command */
+    List<SetupReport.Step> steps(Map<String, String> adminFiles) {
+        List<SetupReport.Step> steps = new ArrayList<>();
+        List<String> missing = missingCredentials();
+        if (!missing.isEmpty()) {
+            steps.add(new SetupReport.Step(
+                    "Supply these credentials, with mode 0600, and run setup again.", missing, List.of()));
+        }
+        if (!site.options().settings().containsKey(OffsetGaps.SETTING)) {
+            steps.add(
+                    step(
+                            "Choose the offset gap, and run setup again with it: `--offset-gap 1000000000` if an application stores offsets outside Kafka, as Flink and Spark do, and otherwise `--offset-gap 0`."));
+        }
+        String[] scripts = site.clusters().stream()
+                .filter(cluster ->
+                        new GrantsScript(site, cluster, layout).text().isPresent())
+                .map(cluster -> "sh " + layout.word(cluster.name() + "/" + GrantsScript.FILE) + " "
+                        + adminFiles.getOrDefault(cluster.name(), "ADMIN_CLIENT_FILE"))
+                .toArray(String[]::new);
+        if (scripts.length > 0) {
+            steps.add(step("Review and run the scripts that create the users and ACLs.", scripts));
+        }
+        site.installed().forEach(cluster -> steps.add(installation(cluster)));
+        steps.addAll(mirrorSteps());
+        return steps;
+    }
+
+    private List<String> missingCredentials() {
+        Set<String> missing = new LinkedHashSet<>();
+        for (Account account : site.accounts()) {
+            if (account.cluster().security().usesPassword()
+                    && passwords.of(account).isEmpty()) {
+                missing.add(layout.secrets().resolve(Passwords.FILE) + ": the value of " + account.passwordKey());
+            }
+            Credentials.supplied(account).forEach((name, content) -> {
+                Path file = layout.secrets().resolve(site.folder(account) + name);
+                if (Files.notExists(file)) {
+                    missing.add(file + ": " + content + " of " + account.principal());
+                }
+            });
+        }
+        return List.copyOf(missing);
+    }
+
+    private SetupReport.Step installation(ClusterFacts cluster) {
+        BrokerChanges changes = BrokerChanges.of(cluster, site.peerOf(cluster));
+        boolean archives = site.options().archives();
+        List<String> details = new ArrayList<>();
+        List<String> commands = new ArrayList<>(
+                List.of("sh " + layout.word(cluster.name() + "/" + NodeFiles.SCRIPT) + " /opt/kafka/libs"));
+        changes.properties()
+                .forEach((key, value) -> details.add(
+                        Printable.line(cluster.name() + "/" + BrokerChanges.FILE + " sets " + key + "=" + value)));
+        changes.manual().forEach(change -> details.add("before the restart: " + change));
+        if (!changes.properties().isEmpty()) {
+            commands.add("cat " + layout.word(cluster.name() + "/" + BrokerChanges.FILE)
+                    + " >> /etc/kafka/server.properties");
+        }
+        if (archives) {
+            details.add(
+                    "after the restart, run `/opt/kmirrord/bin/kmirrord /opt/kmirrord/etc/main.properties` as the user kmirrord on each broker");
+        } else {
+            commands.addAll(List.of("systemctl restart kafka", "systemctl enable --now kmirrord@main"));
+        }
+        boolean secrets =
+                site.clusters().stream().anyMatch(one -> one.security().authenticates());
+        return new SetupReport.Step(
+                "On one node of " + cluster.name() + " at a time, "
+                        + (archives ? "unpack the archives" : "install the packages") + ", copy "
+                        + layout.out().resolve(cluster.name())
+                        + (secrets ? " and " + layout.secrets().resolve(cluster.name()) : "")
+                        + ", and restart the node. Adjust Kafka's paths. A dedicated controller needs only the bridge.",
+                details,
+                commands);
+    }
+
+    private List<SetupReport.Step> mirrorSteps() {
+        String mirrorctl = "mirrorctl --cluster " + site.destination().name() + " ";
+        String mirror = site.source().name();
+        List<SetupReport.Step> steps = new ArrayList<>();
+        String urls = site.accounts().stream()
+                .filter(account -> site.folder(account).isEmpty())
+                .map(account ->
+                        new Credentials(account, Layout.real(layout.secrets()).toString()).client())
+                .flatMap(client -> Stream.ofNullable(client.get(ClientSecurity.TOKEN_URL)))
+                .distinct()
+                .collect(Collectors.joining(","));
+        if (!urls.isEmpty()) {
+            steps.add(step(
+                    "Allow mirrorctl to obtain OAuth tokens.",
+                    "export MIRRORCTL_JVM_OPTIONS=" + Commands.word(ClientSecurity.allowing(urls))));
+        }
+        steps.add(step(
+                "Create and start the mirror.",
+                "export MIRRORCTL_CLUSTERS=" + layout.word(Layout.OPERATOR_CLUSTERS),
+                mirrorctl + "apply -f " + layout.word(Layout.MIRRORS),
+                mirrorctl + "start " + mirror));
+        if (!site.options().oneWay()) {
+            steps.add(step("Prepare the way back.", mirrorctl + "plan switchover " + mirror + " --prepare"));
+        }
+        steps.add(step(
+                "Create the applications' users and quotas on "
+                        + site.destination().name() + ", and test the applications in a drill. Replace TOPIC.",
+                mirrorctl + "failover " + mirror + " --drill --topics TOPIC",
+                mirrorctl + "end-drill " + mirror));
+        steps.add(step(
+                "Check the result. If it asks for consistent failover, run setup again with `--set "
+                        + MirrorSettings.CONSISTENT + "=true`, and repeat the grants and `apply`.",
+                mirrorctl + "check " + mirror + " --strict"));
+        return steps;
+    }
+
+    private static SetupReport.Step step(String text, String... commands) {
+        return new SetupReport.Step(text, List.of(), List.of(commands));
+    }
+}

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.setup;
+
+import io.kmirrord.cli.cluster.AdminSession;
+import io.kmirrord.statemachine.brokers.FeatureLevel;
+import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.kafka.AdminBrokers;
+import io.kmirrord.statetopic.kafka.Answers;
+import io.kmirrord.statetopic.kafka.ClusterBrokers;
+import io.kmirrord.statetopic.kafka.Problems;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterResult;
+import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
+import org.apache.kafka.clients.admin.LogDirDescription;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.SecurityDisabledException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.utils.Utils;
+
+/** Reads a cluster with an administrator's credentials. Sends no request that changes anything. For one thread; blocks. */
+record ClusterSurvey(AdminSession session) {
+    private static final int MOST_ADDRESSES = 5;
+    private static final long FLOOR_BYTES = 10L << 30;
+    private static final int FLOOR_DIVISOR = 20;
+
+    /**
+     * Reads a cluster.
+     *
+     * @param synced selects the groups that the mirror syncs
+     * @throws io.kmirrord.cli.io.CliException UNREACHABLE, LOGIN_REFUSED, NOT_AUTHORIZED, BAD_CLIENT_CONFIG
+     */
+    static ClusterFacts read(String name, StateTopicConfig config, Predicate<String> synced) {
+        try (AdminSession session = AdminSession.open(config)) {
+            return new ClusterSurvey(session).facts(name, config, synced);
+        }
+    }
+
+    private ClusterFacts facts(String name, StateTopicConfig config, Predicate<String> synced) {
+        Admin admin = session.admin();
+        DescribeClusterResult cluster = admin.describeCluster();
+        List<Node> nodes = session.await(cluster.nodes(), "listing brokers").stream()
+                .sorted(Comparator.comparing(Node::id))
+                .toList();
+        ClientSecurity security = ClientSecurity.of(config.clientProperties());
+        ClusterBrokers brokers = new AdminBrokers(() -> CompletableFuture.completedFuture(admin));
+        Map<String, FeatureLevel> features =
+                optional(brokers.features(), "reading features").orElse(Map.of());
+        return new ClusterFacts(
+                name,
+                String.valueOf(session.await(cluster.clusterId(), "reading the cluster id")),
+                nodes.stream()
+                        .limit(MOST_ADDRESSES)
+                        .map(node -> Utils.formatAddress(node.host(), node.port()))
+                        .collect(Collectors.joining(",")),
+                config.stateTopic(),
+                config.progressTopic(),
+                security,
+                versions(nodes, features),
+                new ClusterFacts.BrokerFacts(
+                        optional(brokers.configs(), "reading broker configs", ClusterAuthorizationException.class)
+                                .orElse(Map.of()),
+                        features,
+                        optional(brokers.groups(synced), "listing groups")
+                                .orElse(Map.of())
+                                .keySet()),
+                optional(
+                                Answers.future(
+                                        admin.describeAcls(AclBindingFilter.ANY).values()),
+                                "reading ACLs",
+                                SecurityDisabledException.class)
+                        .map(Set::copyOf),
+                security.isScram() ? users() : Set.of(),
+                session.await(admin.listTopics().names(), "listing topics"),
+                lowDisks(nodes));
+    }
+
+    /** Requests the version from each broker, because they differ during a rolling upgrade. */
+    private KafkaVersions versions(List<Node> nodes, Map<String, FeatureLevel> features) {
+        Map<Integer, Integer> supported = new TreeMap<>();
+        for (Node node : nodes) {
+            DescribeFeaturesOptions broker = new DescribeFeaturesOptions().nodeId(node.id());
+            supported.put(
+                    node.id(),
+                    optional(
+                                    Answers.future(session.admin()
+                                            .describeFeatures(broker)
+                                            .featureMetadata()),
+                                    "reading the version of broker " + node.id())
+                            .map(metadata -> metadata.supportedFeatures().get(KafkaVersions.FEATURE))
+                            .map(range -> (int) range.maxVersion())
+                            .orElse(0));
+        }
+        FeatureLevel level = features.get(KafkaVersions.FEATURE);
+        return new KafkaVersions(level == null ? 0 : level.finalized(), supported);
+    }
+
+    private Set<String> users() {
+        return optional(
+                        Answers.future(
+                                session.admin().describeUserScramCredentials().users()),
+                        "listing SCRAM users")
+                .map(Set::copyOf)
+                .orElse(Set.of());
+    }
+
+    private Set<Integer> lowDisks(List<Node> nodes) {
+        Set<Integer> low = new TreeSet<>();
+        session.admin()
+                .describeLogDirs(nodes.stream().map(Node::id).toList())
+                .descriptions()
+                .forEach((broker, response) -> {
+                    for (LogDirDescription dir : optional(
+                                    Answers.future(response),
+                                    "reading log directories",
+                                    ClusterAuthorizationException.class)
+                            .orElse(Map.of())
+                            .values()) {
+                        if (dir.usableBytes().orElse(Long.MAX_VALUE)
+                                < Math.max(FLOOR_BYTES, dir.totalBytes().orElse(0) / FLOOR_DIVISOR)) {
+                            low.add(broker);
+                        }
+                    }
+                });
+        return low;
+    }
+
+    /** Returns nothing if the cluster lacks the request, as old versions and hosted services do. */
+    private <T> Optional<T> optional(CompletableFuture<T> response, String what) {
+        return optional(response, what, UnsupportedVersionException.class);
+    }
+
+    /** Like the other overload, but also tolerates one more kind of failure. */
+    private <T> Optional<T> optional(CompletableFuture<T> response, String what, Class<? extends Throwable> tolerated) {
+        return session.await(
+                response.thenApply(Optional::of).exceptionallyCompose(failure -> {
+                    Throwable cause = Problems.unwrap(failure);
+                    return cause instanceof UnsupportedVersionException || tolerated.isInstance(cause)
+                            ? CompletableFuture.completedFuture(Optional.empty())
+                            : CompletableFuture.failedFuture(cause);
+                }),
+                what);
+    }
+}

@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.setup;
+
+import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.statetopic.StateTopicConfig;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Writes the settings of a cluster's daemons and bridges, and the script that installs them on a node. Pure. */
+record NodeFiles(Site site, ClusterFacts cluster, Layout layout) {
+    static final String SCRIPT = "install.sh";
+
+    /** The secret part of the daemon's settings, which the script appends to the rest. */
+    private static final String CREDENTIALS = "credentials.properties";
+
+    private static final String SOCKET = "/run/kmirrord-bridge/bridge.sock";
+
+    private static final String START = """
+            #!/bin/sh
+            # Installs kmirrord's settings on one node of %1$s, and restarts nothing. Run it as root on every broker and controller.
+            # Usage: install.sh KAFKA_LIBS_DIR [%2$s]
+            set -eu
+
+            libs=${1:?pass the directory of the jars of Kafka, such as /opt/kafka/libs}
+            here=$(dirname "$0")
+
+            stop() {
+                printf '%%s\\n' "$@" >&2
+                exit 3
+            }
+            """;
+
+    private static final String PACKAGES = """
+            unit=${2:-kafka}
+            dropins=/etc/systemd/system/${unit%.service}.service.d
+            bridge=/usr/share/kmirrord/bridge/storage-bridge.jar
+            settings=/etc/kmirrord/bridge.properties
+            etc=/etc/kmirrord
+            daemon=/usr/bin/kmirrord
+
+            [ -f "$bridge" ] || stop "Install the package kmirrord-bridge first, and on a broker also kmirrord."
+            systemctl cat "$unit" >/dev/null || stop "Pass the name of the unit of the Kafka node as the second argument."
+            case $(systemctl show --property Environment "$unit") in
+            *storage-bridge.jar*) loaded=true ;;
+            *JDK_JAVA_OPTIONS=*) stop "The unit $unit sets JDK_JAVA_OPTIONS. Add -javaagent:$bridge=$settings to that value, then retry." ;;
+            *) loaded=false ;;
+            esac
+            """;
+
+    private static final String ARCHIVES = """
+            broker=${2:-kafka}
+            bridge=/opt/kmirrord-bridge/bridge/storage-bridge.jar
+            settings=/opt/kmirrord-bridge/etc/bridge.properties
+            etc=/opt/kmirrord/etc
+            daemon=/opt/kmirrord/bin/kmirrord
+
+            [ -f "$bridge" ] || stop "Unpack the bridge's archive to /opt/kmirrord-bridge first, and on a broker the other to /opt/kmirrord."
+            id "$broker" >/dev/null || stop "Pass the user that runs the Kafka node as the second argument."
+            """;
+
+    private static final String BRIDGE = """
+
+            # Other mirrors could depend on the settings of an earlier installation.
+            if { [ -e "$etc/main.properties" ] || [ -e %2$s ]; } && ! grep -qF %1$s "$settings"; then
+                stop "Nothing was changed: this node already runs kmirrord. Merge the files of $here into $settings and $etc by hand."
+            fi
+            "${JAVA_HOME:+$JAVA_HOME/bin/}java" -jar "$bridge" check "$libs" "$here/bridge.properties"
+            """;
+
+    private static final String PREPARE_PACKAGES = """
+            install -C -m 0644 --backup=numbered "$here/bridge.properties" "$settings"
+            if [ "$loaded" = false ]; then
+                install -D -m 0644 -t "$dropins" /usr/share/doc/kmirrord-bridge/kafka.service.d/kmirrord-bridge.conf
+                systemctl daemon-reload
+            fi
+            """;
+
+    private static final String PREPARE_ARCHIVES = """
+            id kmirrord >/dev/null 2>&1 || useradd --system --user-group kmirrord
+            install -d -o "$broker" -g kmirrord -m 2750 /run/kmirrord-bridge
+            install -C -m 0644 --backup=numbered "$here/bridge.properties" "$settings"
+            echo "Recreate /run/kmirrord-bridge after each boot, and add this variable to the node's environment:"
+            echo "JDK_JAVA_OPTIONS=-javaagent:$bridge=$settings"
+            [ ! -x "$daemon" ] || install -d -o kmirrord -g kmirrord -m 0700 /opt/kmirrord/data
+            """;
+
+    private String etc() {
+        return site.options().archives() ? "/opt/kmirrord/etc" : "/etc/kmirrord";
+    }
+
+    private Credentials daemon() {
+        return new Credentials(site.account(cluster, Role.DAEMON), etc() + "/secrets");
+    }
+
+    private Credentials mirror() {
+        return new Credentials(site.account(site.peerOf(cluster), Role.MIRROR), etc() + "/secrets");
+    }
+
+    private String marker() {
+        return "# Written by mirrorctl setup for " + cluster.name() + ", with the peer "
+                + site.peerOf(cluster).name() + ".";
+    }
+
+    /** Returns the files by their paths in the cluster's directory. */
+    Map<String, String> files() {
+        Map<String, String> files = new LinkedHashMap<>();
+        files.put("main.properties", settings());
+        files.put("bridge.properties", bridge());
+        files.put(profileFile(), profile());
+        trusted()
+                .forEach(one -> files.put(
+                        Credentials.authoritiesFile(one), one.security().authorities()));
+        files.put(SCRIPT, script());
+        return files;
+    }
+
+    /** Returns the secret files whose passwords are known, by their paths in the cluster's directory of secrets. */
+    Map<String, String> secrets(Passwords passwords) {
+        Map<String, String> files = new LinkedHashMap<>();
+        passwords
+                .of(daemon().account())
+                .ifPresent(password -> files.put(CREDENTIALS, PropertyText.of("kafka.", daemon().secret(password))));
+        passwords
+                .of(mirror().account())
+                .ifPresent(password -> files.put(mirror().account().file(Credentials.PASSWORD), password + "\n"));
+        return files;
+    }
+
+    private List<ClusterFacts> trusted() {
+        return site.clusters().stream()
+                .filter(one -> !one.security().authorities().isEmpty())
+                .toList();
+    }
+
+    private String profileFile() {
+        return "sources/" + site.peerOf(cluster).name() + ".properties";
+    }
+
+    private String settings() {
+        Map<String, String> settings = new LinkedHashMap<>();
+        settings.put("bootstrap.servers", cluster.addresses());
+        settings.put("bridge.socket", SOCKET);
+        if (site.options().archives()) {
+            settings.put("data.dir", "/opt/kmirrord/data");
+            settings.put("sources.dir", etc() + "/sources");
+        }
+        settings.putAll(topicNames(cluster));
+        return marker() + " All settings: docs/reference/daemon-settings.md\n"
+                + (cluster.security().usesPassword()
+                        ? "# " + SCRIPT + " appends the daemons' password from the directory of secrets.\n"
+                        : "")
+                + PropertyText.of("", settings)
+                + PropertyText.of("kafka.", daemon().client());
+    }
+
+    /** Returns the names of kmirrord's own topics that differ from the defaults. */
+    static Map<String, String> topicNames(ClusterFacts cluster) {
+        Map<String, String> names =
+                new TreeMap<>(Map.of("state.topic", cluster.stateTopic(), "progress.topic", cluster.progressTopic()));
+        names.remove("state.topic", StateTopicConfig.DEFAULT_STATE_TOPIC);
+        names.remove("progress.topic", StateTopicConfig.DEFAULT_PROGRESS_TOPIC);
+        return names;
+    }
+
+    private String bridge() {
+        return marker() + " All settings: docs/deploy/storage-bridge.md\n"
+                + "socket.path=" + SOCKET + "\nallowed.users=kmirrord\nfences.required=true\n"
+                + "# Use the same value on every node. A change needs a rolling restart.\n"
+                + PropertyText.line("topics.allowed", site.options().topicsAllowed());
+    }
+
+    private String profile() {
+        ClusterFacts peer = site.peerOf(cluster);
+        Map<String, String> profile = new LinkedHashMap<>();
+        profile.put("bootstrap.servers", peer.addresses());
+        profile.putAll(mirror().profile());
+        if (!peer.stateTopic().equals(cluster.stateTopic())) {
+            profile.put("state.topic", peer.stateTopic());
+        }
+        String rules = site.options().settings().getOrDefault(Site.ACL_RULES, "");
+        if (!rules.isBlank()) {
+            profile.put("acls.allowed", rules);
+        }
+        return marker() + " All settings: docs/deploy/sources.md\n" + PropertyText.of("", profile);
+    }
+
+    private String script() {
+        boolean archives = site.options().archives();
+        boolean password = cluster.security().usesPassword();
+        List<String> secrets =
+                new ArrayList<>(Credentials.supplied(daemon().account()).keySet());
+        secrets.addAll(Credentials.supplied(mirror().account()).keySet());
+        if (site.peerOf(cluster).security().usesPassword()) {
+            secrets.add(mirror().account().file(Credentials.PASSWORD));
+        }
+        String from = "\"$secrets/" + cluster.name() + "/";
+        StringBuilder text = new StringBuilder(START.formatted(cluster.name(), archives ? "KAFKA_USER" : "KAFKA_UNIT"))
+                .append(password || !secrets.isEmpty() ? "\n" + layout.secretsVariable() : "\n")
+                .append(archives ? ARCHIVES : PACKAGES);
+        Stream.concat(secrets.stream(), Stream.of(CREDENTIALS).filter(file -> password))
+                .forEach(file ->
+                        text.append("[ ! -x \"$daemon\" ] || [ -r " + from + file + "\" ] || stop \"Cannot read \""
+                                + from + file + "\"\". Copy the secrets, or set KMIRRORD_SECRETS.\"\n"));
+        text.append(BRIDGE.formatted(Commands.word(marker()), SOCKET))
+                .append(archives ? PREPARE_ARCHIVES : PREPARE_PACKAGES);
+        text.append("\n# A dedicated controller has no daemon.\nif [ -x \"$daemon\" ]; then\n")
+                .append("    install -d -m 0750 -g kmirrord \"$etc/sources\" \"$etc/secrets\"\n");
+        trusted().forEach(one -> text.append(copy("\"$here/" + Credentials.authoritiesFile(one) + "\"", "secrets/")));
+        Optional.ofNullable(daemon().client().get(ClientSecurity.TOKEN_URL))
+                .map(url -> Commands.word(ClientSecurity.allowing(url)))
+                .ifPresent(option -> text.append(
+                        "    grep -qxF -e " + option + " \"$etc/jvm.options\" ||\n        printf '\\n%s\\n' " + option
+                                + " >>\"$etc/jvm.options\"\n"));
+        secrets.forEach(file -> text.append(copy(from + file + "\"", "secrets/")));
+        return text + copy("\"$here/" + profileFile() + "\"", "sources/")
+                + "    merged=$(mktemp \"$etc/secrets/main.XXXXXX\")\n"
+                + "    { cat \"$here/main.properties\""
+                + (password ? " && echo && cat " + from + CREDENTIALS + "\"" : "") + "; } >\"$merged\"\n"
+                + "    install -C -m 0640 -g kmirrord --backup=numbered \"$merged\" \"$etc/main.properties\"\n"
+                + "    rm \"$merged\"\nfi\necho '" + cluster.name() + ": this node is ready for its restart'\n";
+    }
+
+    private static String copy(String file, String dir) {
+        return "    install -C -m 0640 -g kmirrord " + file + " \"$etc/" + dir + "\"\n";
+    }
+}

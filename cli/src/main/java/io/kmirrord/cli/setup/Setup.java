@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.setup;
+
+import io.kmirrord.cli.definitions.MirrorDefinition;
+import io.kmirrord.cli.definitions.MirrorsFile;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.Terminal;
+import io.kmirrord.cli.operation.Endpoint;
+import io.kmirrord.statemachine.OffsetGaps;
+import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.statemachine.settings.GroupSettings;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Runs {@code mirrorctl setup}. For one thread; blocks.
+ *
+ * @param adminFiles the administrators' client files by cluster; only their paths are printed
+ */
+public record Setup(SetupOptions options, Layout layout, Map<String, Path> adminFiles, Terminal terminal) {
+    private static final String QUESTION = """
+            An application that stores offsets outside Kafka, such as Flink or Spark, skips records after a failover without an offset gap.
+            Offset gap (1000000000 if you have any, 0 if not, empty to decide later):\s""";
+
+    /**
+     * Reads both clusters, and then writes the directories.
+     *
+     * @throws CliException SETUP_REJECTED, BAD_SETUP, BAD_FILE, and the errors of a connection
+     */
+    public SetupReport run(Endpoint destination, Endpoint source) {
+        return write(
+                survey(options.destination(), destination, "--bootstrap-server", "--command-config"),
+                survey(options.source(), source, "--peer-bootstrap-server", "--peer-config"));
+    }
+
+    private ClusterFacts survey(String name, Endpoint endpoint, String bootstrapOption, String configOption) {
+        GroupSettings groups = options.mirror().groups();
+        TopicPatterns included = TopicPatterns.parse(groups.includes());
+        TopicPatterns excluded = TopicPatterns.parse(groups.excludes());
+        try {
+            return ClusterSurvey.read(
+                    name, endpoint.config(), group -> included.matches(group) && !excluded.matches(group));
+        } catch (CliException e) {
+            CliException failure = e;
+            if (e.error() == CliError.NO_BOOTSTRAP) {
+                failure = CliError.BAD_SETUP.with(
+                        "a client file without bootstrap.servers", "that property, or " + bootstrapOption);
+            } else if (e.error() == CliError.NOT_AUTHORIZED) {
+                failure = e.withRemedy("pass an administrator's client file with " + configOption);
+            }
+            throw endpoint.naming(failure)
+                    .filling(CliException.BOOTSTRAP, bootstrapOption)
+                    .filling(CliException.CONFIG, configOption)
+                    .in("cluster " + name);
+        }
+    }
+
+    /** Every rejection precedes the first write. */
+    SetupReport write(ClusterFacts destination, ClusterFacts source) {
+        GeneratedDirectory out = new GeneratedDirectory(layout.out(), false);
+        GeneratedDirectory secrets = new GeneratedDirectory(layout.secrets(), true);
+        try {
+            Site checked = Site.of(options, destination, source);
+            String stored = secrets.read(Passwords.FILE);
+            Passwords passwords = new Passwords(stored);
+            checked.accounts().forEach(passwords::add);
+            Site site = offsetGap(out)
+                    .map(gap -> Site.of(options.with(OffsetGaps.SETTING, gap), destination, source))
+                    .orElse(checked);
+
+            Advice advice = new Advice(site, layout, passwords);
+            Map<String, String> words = new TreeMap<>();
+            adminFiles.forEach((cluster, file) -> words.put(cluster, Commands.word(file.toString())));
+            List<String> notes = advice.notes();
+            List<SetupReport.Step> steps = advice.steps(words);
+            SiteFiles files = new SiteFiles(site, layout, passwords);
+            Map<String, String> reviewed = files.reviewed();
+            reviewed.put(
+                    "README.md",
+                    SetupReport.readme("Mirror " + source.name() + " to " + destination.name(), notes, steps));
+
+            if (!passwords.text().equals(stored)) {
+                secrets.replace(Passwords.FILE, passwords.text());
+            }
+            for (Account account : site.accounts()) {
+                for (String name : Credentials.supplied(account).keySet()) {
+                    secrets.create(site.folder(account) + name);
+                }
+            }
+            List<SetupReport.WrittenFile> written = new ArrayList<>(secrets.write(files.secrets()));
+            written.addAll(out.write(reviewed));
+            return new SetupReport(layout.out().toString(), written, notes, steps);
+        } catch (IOException e) {
+            throw CliError.BAD_FILE.withRemedy(
+                    "choose writable directories with --out and --secrets, then retry",
+                    layout.out() + " or " + layout.secrets(),
+                    e.toString());
+        }
+    }
+
+    /** Returns the gap of the previous run, or else the operator's reply; empty if an option sets it, or it stays undecided. */
+    private Optional<String> offsetGap(GeneratedDirectory out) throws IOException {
+        if (options.settings().containsKey(OffsetGaps.SETTING)) {
+            return Optional.empty();
+        }
+        String earlier = out.read(Layout.MIRRORS);
+        List<MirrorDefinition> mirrors = earlier.isBlank()
+                ? List.of()
+                : MirrorsFile.read("file " + layout.out().resolve(Layout.MIRRORS), earlier, Set.of());
+        return mirrors.stream()
+                .filter(mirror -> mirror.mirror().equals(options.source()))
+                .flatMap(mirror -> Stream.ofNullable(mirror.settings()))
+                .flatMap(settings -> Stream.ofNullable(settings.get(OffsetGaps.SETTING)))
+                .findFirst()
+                .or(() -> terminal.ask(QUESTION).map(String::strip).filter(reply -> !reply.isEmpty()));
+    }
+}

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.setup;
+
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.statemachine.permission.Coverage;
+import io.kmirrord.statemachine.permission.Feature;
+import io.kmirrord.statemachine.permission.Grant;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Resource;
+import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.statemachine.permission.Scope;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statetopic.ApplicationAcls;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclBinding;
+
+/**
+ * Two clusters with the mirror and the accounts that connect them. Immutable.
+ *
+ * @param options with the mirror settings that follow from the clusters
+ */
+record Site(SetupOptions options, ClusterFacts destination, ClusterFacts source, List<Account> accounts) {
+    static final String ACL_SYNC = "acls.sync.enabled";
+    static final String ACL_RULES = "acls.include";
+
+    /**
+     * Checks the clusters, and completes the options.
+     *
+     * @throws io.kmirrord.cli.io.CliException SETUP_REJECTED, BAD_SETUP
+     */
+    static Site of(SetupOptions chosen, ClusterFacts destination, ClusterFacts source) {
+        if (destination.id().equals(source.id())) {
+            throw CliError.SETUP_REJECTED.withRemedy(
+                    "correct the bootstrap servers of one of them",
+                    destination.name(),
+                    "it has the same cluster id as " + source.name() + ", " + source.id());
+        }
+        requireSupport(destination, "upgrade it, then retry");
+        if (!chosen.oneWay()) {
+            requireSupport(source, "add --one-way to mirror it without a failback or switchover, or upgrade it");
+        }
+        List<Account> accounts = Stream.of(destination, source)
+                .flatMap(cluster -> Account.of(cluster, chosen).stream())
+                .toList();
+        SetupOptions options = chosen;
+        if (chosen.oneWay() && !chosen.settings().containsKey("check.dismissed")) {
+            options = options.with("check.dismissed", "failback,switchover");
+        }
+        String rules = new Site(chosen, destination, source, accounts).applicationRules();
+        if (!rules.isEmpty()
+                && destination.acls().isPresent()
+                && !destination.mayAllowEveryone()
+                && !chosen.settings().containsKey(ACL_RULES)
+                && (chosen.mirror().acls().enabled() || !chosen.settings().containsKey(ACL_SYNC))) {
+            options = options.with(ACL_RULES, rules).with(ACL_SYNC, "true");
+        }
+        return new Site(options, destination, source, accounts);
+    }
+
+    private static void requireSupport(ClusterFacts cluster, String remedy) {
+        cluster.versions().obstacle().ifPresent(obstacle -> {
+            throw CliError.SETUP_REJECTED.withRemedy(
+                    remedy, cluster.name(), "kmirrord needs Kafka 4.1 to 4.4 in KRaft mode, but " + obstacle);
+        });
+    }
+
+    /** Returns the rules that sync the present ACLs of the mirror's applications; empty if there are none. */
+    String applicationRules() {
+        Set<AclBinding> acls = source.acls().orElse(Set.of());
+        ApplicationAcls selection = new ApplicationAcls(destination.stateTopic(), destination.progressTopic());
+        Set<String> own = accounts(source).stream().map(Account::principal).collect(Collectors.toSet());
+        List<String> mirrored =
+                source.topics().stream().filter(options.topics()::matches).toList();
+        List<AclBinding> syncable =
+                selection.among(acls, pattern -> isMirrored(OpenResources.resource(pattern), mirrored), own).stream()
+                        .filter(selection::isSyncable)
+                        .toList();
+        return ApplicationAcls.rules(syncable, acls);
+    }
+
+    /** Includes an ACL for topics that do not exist yet, unless the pattern is too complex to tell. */
+    private boolean isMirrored(Optional<Resource> resource, List<String> topics) {
+        return resource.filter(acl ->
+                        topics.stream().anyMatch(topic -> acl.covers(Resource.literal(Resource.Type.TOPIC, topic)))
+                                || options.topics().texts().stream()
+                                        .map(pattern -> Coverage.of(Resource.Type.TOPIC, pattern))
+                                        .filter(Coverage::exact)
+                                        .flatMap(coverage -> coverage.resources().stream())
+                                        .anyMatch(covered -> covered.covers(acl) || acl.covers(covered)))
+                .isPresent();
+    }
+
+    List<ClusterFacts> clusters() {
+        return List.of(destination, source);
+    }
+
+    /** Returns the clusters that run kmirrord. */
+    List<ClusterFacts> installed() {
+        return options.oneWay() ? List.of(destination) : clusters();
+    }
+
+    ClusterFacts peerOf(ClusterFacts cluster) {
+        return cluster.name().equals(source.name()) ? destination : source;
+    }
+
+    List<Account> accounts(ClusterFacts cluster) {
+        return accounts.stream()
+                .filter(account -> account.cluster().name().equals(cluster.name()))
+                .toList();
+    }
+
+    Account account(ClusterFacts cluster, Role role) {
+        return accounts(cluster).stream()
+                .filter(account -> account.role() == role)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the directory of an account's files within the secrets: that of the nodes that use it, or else the top. */
+    String folder(Account account) {
+        return switch (account.role()) {
+            case DAEMON -> account.cluster().name() + "/";
+            case MIRROR -> peerOf(account.cluster()).name() + "/";
+            default -> "";
+        };
+    }
+
+    /** Returns the grants of each principal of a cluster; none without an authorizer. */
+    Map<String, List<Grant>> grants(ClusterFacts cluster) {
+        MirrorSettings mirror = options.mirror();
+        Set<Feature> features = Feature.of(mirror);
+        if (!cluster.versions().hasGroupConfigs()) {
+            features.remove(Feature.GROUP_CONFIGS);
+        }
+        Scope scope = new Scope(
+                cluster.stateTopic(),
+                cluster.progressTopic(),
+                options.topics().texts(),
+                mirror.groups().includes(),
+                features);
+        Map<String, List<Grant>> grants = new LinkedHashMap<>();
+        for (Account account : accounts(cluster)) {
+            if (cluster.acls().isPresent() && !account.principal().isEmpty()) {
+                grants.put(
+                        account.principal(),
+                        Permission.grants(
+                                scope, roles(cluster, account.principal()).toArray(Role[]::new)));
+            }
+        }
+        return grants;
+    }
+
+    List<Role> roles(ClusterFacts cluster, String principal) {
+        return accounts(cluster).stream()
+                .filter(account -> account.principal().equals(principal))
+                .map(Account::role)
+                .toList();
+    }
+}

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.setup;
+
+import io.kmirrord.cli.definitions.MirrorDefinition;
+import io.kmirrord.cli.definitions.MirrorsYaml;
+import io.kmirrord.statemachine.permission.Role;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Assembles the content of both directories, except for the passwords and the README. Pure. */
+record SiteFiles(Site site, Layout layout, Passwords passwords) {
+    /** Returns the files for review, by their relative paths. */
+    Map<String, String> reviewed() {
+        Map<String, String> files = new LinkedHashMap<>();
+        SetupOptions options = site.options();
+        MirrorDefinition mirror = new MirrorDefinition(
+                options.source(), options.source(), options.topics().texts(), null, new TreeMap<>(options.settings()));
+        files.put(
+                Layout.MIRRORS,
+                "# The mirrors of " + options.destination() + ", for mirrorctl apply.\n"
+                        + MirrorsYaml.print(List.of(mirror)) + "\n");
+        files.put(Layout.OPERATOR_CLUSTERS, namedClusters(Role.OPERATOR));
+        if (site.installed().stream().anyMatch(cluster -> cluster.security().authenticates())) {
+            files.put(Layout.RECOVERY_CLUSTERS, namedClusters(Role.RECOVERY));
+        }
+        for (ClusterFacts cluster : site.clusters()) {
+            new GrantsScript(site, cluster, layout)
+                    .text()
+                    .ifPresent(script -> files.put(cluster.name() + "/" + GrantsScript.FILE, script));
+        }
+        for (ClusterFacts cluster : site.installed()) {
+            new NodeFiles(site, cluster, layout)
+                    .files()
+                    .forEach((path, text) -> files.put(cluster.name() + "/" + path, text));
+            files.put(
+                    cluster.name() + "/" + BrokerChanges.FILE,
+                    BrokerChanges.of(cluster, site.peerOf(cluster)).text());
+        }
+        return files;
+    }
+
+    /** Returns the secret files whose passwords are known, by their relative paths. */
+    Map<String, String> secrets() {
+        Map<String, String> files = new LinkedHashMap<>();
+        for (ClusterFacts cluster : site.installed()) {
+            new NodeFiles(site, cluster, layout)
+                    .secrets(passwords)
+                    .forEach((path, text) -> files.put(cluster.name() + "/" + path, text));
+        }
+        for (Account account : site.accounts()) {
+            ClientSecurity security = account.cluster().security();
+            Optional<String> password = passwords.of(account);
+            if (account.created()) {
+                files.put(
+                        account.file("scram"),
+                        PropertyText.line(security.mechanism(), "password=" + password.orElseThrow()));
+            }
+            if (site.folder(account).isEmpty()
+                    && needsClientFile(account)
+                    && (password.isPresent() || !security.usesPassword())) {
+                files.put(account.file("properties"), clientFile(account, password));
+            }
+        }
+        return files;
+    }
+
+    private static boolean needsClientFile(Account account) {
+        return !account.cluster().security().protocol().equals("PLAINTEXT");
+    }
+
+    /** Includes the trusted certificates, so that the file also works on another host. */
+    private String clientFile(Account account, Optional<String> password) {
+        Credentials credentials =
+                new Credentials(account, Layout.real(layout.secrets()).toString());
+        Map<String, String> properties = credentials.client();
+        password.ifPresent(value -> properties.putAll(credentials.secret(value)));
+        if (properties.remove("ssl.truststore.location") != null) {
+            properties.put(
+                    "ssl.truststore.certificates", account.cluster().security().authorities());
+        }
+        return PropertyText.of("", properties);
+    }
+
+    private String namedClusters(Role role) {
+        Map<String, String> properties = new LinkedHashMap<>();
+        for (ClusterFacts cluster : site.installed()) {
+            Account account = site.account(cluster, role);
+            properties.put(cluster.name() + ".bootstrap.servers", cluster.addresses());
+            if (needsClientFile(account)) {
+                properties.put(
+                        cluster.name() + ".command.config", layout.secretsFromOut() + "/" + account.file("properties"));
+            }
+            NodeFiles.topicNames(cluster).forEach((key, name) -> properties.put(cluster.name() + "." + key, name));
+        }
+        return "# Named clusters for the " + Account.word(role) + " role. Set MIRRORCTL_CLUSTERS to this file.\n"
+                + PropertyText.of("", properties);
+    }
+}

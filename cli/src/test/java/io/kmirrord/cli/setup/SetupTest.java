@@ -1,0 +1,381 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kmirrord.bridge.files.OperatorFiles;
+import io.kmirrord.cli.io.Terminal;
+import io.kmirrord.cli.setup.SetupReport.Result;
+import io.kmirrord.statemachine.permission.Feature;
+import io.kmirrord.statemachine.permission.Grant;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.statemachine.permission.Scope;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Generates sites from the facts of two clusters, and runs their scripts with tools that only record their arguments. */
+final class SetupTest {
+    private static final String TOOL = """
+            #!/bin/sh
+            case "$*" in
+            *--describe*|*--list*) cat "$(dirname "$0")/response" ;;
+            *) printf '<%s>' "$@" >>"$(dirname "$0")/calls"; echo >>"$(dirname "$0")/calls" ;;
+            esac
+            """;
+
+    @TempDir
+    Path dir;
+
+    private final SampleCluster east = new SampleCluster("east");
+    private final SampleCluster west = new SampleCluster("west");
+    private final Map<String, String> settings = new HashMap<>();
+    private final Map<String, String> principals = new HashMap<>();
+    private List<String> topics = List.of("orders", "billing-.*");
+    private List<String> allowed = List.of();
+    private boolean oneWay;
+    private boolean archives;
+    private Terminal terminal = question -> Optional.empty();
+
+    private SetupReport setup() {
+        SetupOptions options = new SetupOptions(
+                "east", "west", TopicPatterns.parse(topics), settings, allowed, principals, "", oneWay, archives);
+        return new Setup(options, Layout.of(dir.resolve("my site"), Optional.empty()), Map.of(), terminal)
+                .write(east.facts(), west.facts());
+    }
+
+    private Path site(String file) {
+        return dir.resolve("my site").resolve(file);
+    }
+
+    private Path secret(String file) {
+        return dir.resolve("my site-secrets").resolve(file);
+    }
+
+    private static List<Path> files(Path root) throws IOException {
+        try (Stream<Path> walk = Files.walk(root)) {
+            return walk.filter(Files::isRegularFile).toList();
+        }
+    }
+
+    private record ScriptRun(int exitCode, String output, String changes) {}
+
+    /** @param response of the tools to every query */
+    private ScriptRun grants(String cluster, String response, String... options) throws Exception {
+        Path bin = Files.createDirectories(dir.resolve("bin"));
+        for (String tool : List.of("kafka-acls.sh", "kafka-configs")) {
+            Files.setPosixFilePermissions(
+                    Files.writeString(bin.resolve(tool), TOOL), PosixFilePermissions.fromString("rwx------"));
+        }
+        Files.writeString(bin.resolve("response"), response);
+        Files.writeString(bin.resolve("calls"), "");
+        List<String> command =
+                new ArrayList<>(List.of("sh", site(cluster + "/grants.sh").toString(), "admin file"));
+        command.addAll(List.of(options));
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(dir.toFile()).redirectErrorStream(true);
+        builder.environment().put("PATH", bin + ":/usr/bin:/bin");
+        Process process = builder.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new ScriptRun(process.waitFor(), output, Files.readString(bin.resolve("calls")));
+    }
+
+    @Test
+    void passwordsAreOnlyInPrivateFilesOutsideTheDirectory() throws Exception {
+        SetupReport report = setup();
+        Collection<String> passwords = OperatorFiles.properties(Files.readString(secret("passwords.properties")))
+                .values();
+        assertThat(passwords).hasSize(8).doesNotHaveDuplicates();
+        ScriptRun run = grants("east", "");
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        assertThat(run.changes())
+                .contains(
+                        "<--entity-name><mirror-recovery><--add-config-file>", "my site-secrets/east-recovery.scram>");
+        StringBuilder visible = new StringBuilder(report.print() + report + run);
+        for (Path file : files(site(""))) {
+            visible.append(Files.readString(file));
+        }
+        assertThat(visible).doesNotContain(passwords);
+        for (Path file : files(secret(""))) {
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                    .as("%s", file)
+                    .isEqualTo("rw-------");
+        }
+        assertThat(secret(".gitignore")).hasContent("*");
+    }
+
+    @Test
+    void theScriptGrantsExactlyTheTableOfPermissions() throws Exception {
+        settings.put("consistent.failover", "true");
+        setup();
+        Scope scope = Scope.of(
+                topics,
+                List.of(".*"),
+                Feature.of(MirrorSettings.parse(Map.of("source.profile", "west", "consistent.failover", "true"))));
+        List<String> expected = new ArrayList<>();
+        Map.of(
+                        "kmirrord",
+                        Role.DAEMON,
+                        "mirror",
+                        Role.MIRROR,
+                        "mirror-operator",
+                        Role.OPERATOR,
+                        "mirror-recovery",
+                        Role.RECOVERY)
+                .forEach((user, role) -> Permission.grants(scope, role)
+                        .forEach(grant -> grant.operations()
+                                .forEach(operation -> expected.add(Grant.of(operation, grant.resource())
+                                        .options("User:" + user)
+                                        .replace("'", "")))));
+        List<String> granted = new ArrayList<>();
+        for (String call : grants("west", "")
+                .changes()
+                .lines()
+                .filter(line -> line.contains("<--add>"))
+                .toList()) {
+            String start = "--allow-principal "
+                    + matches("<--allow-principal><(.*?)>", call).get(0) + " --operation ";
+            String prefixed = call.contains("<prefixed>") ? " --resource-pattern-type prefixed " : " ";
+            for (String resource : matches("<(--cluster|--(?:topic|group|transactional-id)><.*?)>", call)) {
+                matches("<--operation><(.*?)>", call)
+                        .forEach(operation -> granted.add(start + operation + prefixed + resource.replace("><", " ")));
+            }
+        }
+        assertThat(granted).containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    private static List<String> matches(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+
+    @Test
+    void aRerunKeepsPasswordsAndEditedFiles() throws Exception {
+        setup();
+        String passwords = Files.readString(secret("passwords.properties"));
+        east.users.add("kmirrord");
+        assertThat(setup().files()).allMatch(file -> file.result() == Result.UNCHANGED);
+
+        Files.writeString(site("east/main.properties"), "shards=2\n", StandardOpenOption.APPEND);
+        Files.writeString(site("east/bridge.properties"), "disk.floor.bytes=1%\n", StandardOpenOption.APPEND);
+        topics = List.of("orders", "users");
+        for (int run = 0; run < 2; run++) {
+            assertThat(setup().print())
+                    .contains(
+                            "kept your changes to " + site("east/main.properties") + "\n",
+                            "bridge.properties.new into it");
+        }
+        assertThat(site("east/bridge.properties"))
+                .content()
+                .contains("disk.floor.bytes=1%", "topics.allowed=orders,billing-*");
+        assertThat(site("east/bridge.properties.new")).content().contains("topics.allowed=orders,users");
+        assertThat(site("west/bridge.properties")).content().contains("topics.allowed=orders,users");
+        assertThat(secret("passwords.properties")).hasContent(passwords);
+
+        assertThat(grants(
+                                "east",
+                                "SCRAM credential configs for user-principal 'mirror' are SCRAM-SHA-512=iterations=4096")
+                        .changes())
+                .contains("<--entity-name><mirror-operator>")
+                .doesNotContain("<--entity-name><mirror>");
+    }
+
+    @Test
+    void anExistingUserIsNeverGivenANewPassword() {
+        west.users.add("mirror");
+        assertThatThrownBy(this::setup)
+                .hasMessageContainingAll("KM2090", "user mirror already exists", "--principal west.mirror=User:mirror");
+        assertThat(dir).isEmptyDirectory();
+    }
+
+    @Test
+    void namesStayTextInTheScript() throws Exception {
+        String principal = "User:CN=o'brien $(touch injected),OU=`id` \"x\" \\ ü";
+        principals.put("operator", principal.replace("ü", "u"));
+        settings.put("groups.include", "it's a;group `touch injected`.*");
+        west.set(ClusterFacts.ALLOW_EVERYONE, "");
+        west.allow(
+                "User:shop", ResourceType.GROUP, "it's a;group `touch injected`\ntouch injected", PatternType.LITERAL);
+        setup();
+        assertThat(grants("east", "").changes())
+                .contains("<" + principal.replace("ü", "u") + ">", "<--group><it's a;group `touch injected`>");
+        assertThat(grants("west", "", "--allow-everyone=true").exitCode()).isEqualTo(3);
+        assertThat(dir.resolve("injected")).doesNotExist();
+        assertThat(OperatorFiles.properties(PropertyText.line(principal, " " + principal)))
+                .isEqualTo(Map.of(principal, " " + principal));
+    }
+
+    @Test
+    void theScriptStopsBeforeAFirstAclAndCanLeaveOpenResourcesOpen() throws Exception {
+        west.set(ClusterFacts.ALLOW_EVERYONE, "");
+        west.allow("User:shop", ResourceType.TOPIC, "billing-eu", PatternType.LITERAL);
+        setup();
+        String configs = "  allow.everyone.if.no.acl.found=null sensitive=true\n";
+        ScriptRun stopped = grants("west", configs);
+        assertThat(stopped.exitCode()).isEqualTo(3);
+        assertThat(stopped.output())
+                .contains("locks out", "topic orders\n", "the cluster", "all groups")
+                .doesNotContain("__mirror_state");
+        assertThat(stopped.changes()).isEmpty();
+
+        String acls =
+                "Current ACLs for resource `ResourcePattern(resourceType=TOPIC, name=billing-eu, patternType=LITERAL)`:";
+        assertThat(matches(
+                        "<(--cluster|--(?:topic|group|transactional-id)><.*?)>",
+                        grants("west", acls, "--allow-everyone=true").changes()))
+                .containsOnly(
+                        "--topic><billing-eu",
+                        "--topic><__mirror_state",
+                        "--topic><__mirror_progress",
+                        "--transactional-id><kmirrord-__mirror_state-");
+        assertThat(grants("west", "", "--allow-everyone=true").output()).contains("no longer has an ACL");
+        assertThat(grants("west", configs, "--allow-everyone=false").changes())
+                .contains("<--topic><orders>", "<--cluster>");
+
+        ScriptRun setLater = grants("east", configs);
+        assertThat(setLater.output()).contains("was not set when this script was written");
+        assertThat(setLater.changes()).isEmpty();
+    }
+
+    @Test
+    void theApplicationsAclsAreSyncedUnlessThatCouldLockOut() {
+        west.allow("User:shop", ResourceType.TOPIC, "bill", PatternType.PREFIXED);
+        west.allow("User:shop", ResourceType.GROUP, "shop", PatternType.LITERAL);
+        west.allow("User:other", ResourceType.TOPIC, "clicks", PatternType.LITERAL);
+        setup();
+        String rules = "topic;bill.*;*;*;User:shop,group;shop;*;*;User:shop";
+        assertThat(site("mirrors.yaml")).content().contains(rules, "acls.sync.enabled");
+        assertThat(site("west/sources/east.properties")).content().contains("acls.allowed=" + rules + "\n");
+
+        east.set(ClusterFacts.ALLOW_EVERYONE, "");
+        setup();
+        assertThat(site("mirrors.yaml")).content().doesNotContain("acls");
+    }
+
+    @Test
+    void brokerSettingsAreListedForBothDirections() {
+        west.set("transaction.max.timeout.ms", "3600000");
+        west.set("auto.create.topics.enable", "false");
+        east.set("super.users", "");
+        String text = setup().print();
+        assertThat(site("east/server.properties"))
+                .content()
+                .contains("\nauto.create.topics.enable=false\n", "transaction.max.timeout.ms=3600000");
+        assertThat(site("west/server.properties")).content().doesNotContain("=");
+        assertThat(text).containsSubsequence("node of west", "before the restart: set super.users");
+    }
+
+    @Test
+    void anOldSourceIsRejectedUnlessTheMirrorIsOneWay() throws Exception {
+        setup();
+        west.versions = new KafkaVersions(25, Map.of(1, 27, 2, 25));
+        assertThatThrownBy(this::setup)
+                .hasMessageContainingAll("cluster west", "older than 4.1 on broker 2", "--one-way");
+        oneWay = true;
+        assertThat(setup().print()).doesNotContain("switchover", "node of west");
+        assertThat(files(site("west"))).containsExactly(site("west/grants.sh"));
+        assertThat(matches("<--allow-principal><(.*?)>", grants("west", "").changes()))
+                .containsOnly("User:mirror");
+        assertThat(site("mirrors.yaml")).content().contains("failback,switchover");
+
+        east.versions = new KafkaVersions(21, Map.of(1, 30));
+        assertThatThrownBy(this::setup).hasMessageContainingAll("cluster east", "metadata.version is below 4.0");
+    }
+
+    @Test
+    void clustersWithoutSecurityGetNoSecretsAndNoGrants() {
+        for (SampleCluster cluster : List.of(east, west)) {
+            cluster.security = new ClientSecurity("PLAINTEXT", "", "", false, true, Map.of());
+        }
+        east.authorizer = false;
+        archives = true;
+        assertThat(setup().print()).contains("west has an authorizer, but").doesNotContain("grants.sh", "systemctl");
+        assertThat(secret("")).doesNotExist();
+        assertThat(site("east/main.properties")).content().contains("sources.dir=/opt/kmirrord/etc/sources");
+        assertThat(site("east/install.sh")).content().doesNotContain("/usr/share", "/etc/kmirrord", "$secrets");
+    }
+
+    @Test
+    void existingPrincipalsNeedTheirCredentials() throws IOException {
+        east.security = new ClientSecurity(
+                "SASL_SSL", "GSSAPI", "", false, true, Map.of("sasl.kerberos.service.name", "kafka"));
+        assertThatThrownBy(this::setup)
+                .hasMessageContainingAll("authenticates with GSSAPI", "--principal east.recovery=User:NAME");
+        Account.ROLES.forEach(role -> principals.put("east." + Account.word(role), "User:krb-" + Account.word(role)));
+        principals.put("west.operator", "User:alice");
+        assertThat(setup().steps().get(0).details())
+                .hasSize(5)
+                .contains(
+                        secret("west/east-mirror.keytab") + ": the keytab of User:krb-mirror",
+                        secret("passwords.properties") + ": the value of west.alice");
+        assertThat(secret("west-operator.properties")).doesNotExist();
+
+        Files.writeString(
+                secret("passwords.properties"),
+                "\uFEFF"
+                        + Files.readString(secret("passwords.properties"))
+                                .replace("alice=", "alice=a\"b")
+                                .replace("\n", "\r\n"));
+        assertThat(setup().steps().get(0).details()).hasSize(4);
+        assertThat(OperatorFiles.properties(Files.readString(secret("west-operator.properties")))
+                        .get("sasl.jaas.config"))
+                .endsWith("username=\"alice\" password=\"a\\\"b\";");
+    }
+
+    @Test
+    void theOffsetGapIsRequestedOnceAndNeverGuessed() {
+        assertThat(setup().steps().get(0).text()).startsWith("Choose the offset gap");
+        assertThat(site("mirrors.yaml")).content().doesNotContain("offset.gap");
+        terminal = question -> Optional.of("yes");
+        assertThatThrownBy(this::setup).hasMessageContaining("failover.offset.gap");
+        terminal = question -> Optional.of("5000");
+        assertThat(setup().print()).doesNotContain("offset gap");
+        terminal = question -> Optional.of("0");
+        setup();
+        assertThat(site("mirrors.yaml")).content().containsPattern("failover.offset.gap: \"?5000");
+    }
+
+    @Test
+    void wideGrantsAndANarrowBridgeAreExplained() {
+        topics = List.of("orders", "billing-(eu|us)");
+        assertThat(setup().print())
+                .contains(
+                        "cannot express the pattern 'billing-(eu|us)', so the grants cover the topics with the prefix billing-")
+                .contains("needs a rolling restart", "--topics-allowed 'orders*,billing*'");
+        allowed = List.of("orders*", "billing-eu");
+        assertThatThrownBy(this::setup).hasMessageContaining("also covers billing-*");
+        allowed = List.of("*");
+        assertThat(setup().print()).doesNotContain("rolling restart");
+    }
+
+    @Test
+    void secretsCannotBeInsideTheDirectory() throws IOException {
+        Files.createSymbolicLink(dir.resolve("link"), Files.createDirectory(site("")));
+        for (Path inside : List.of(site("secrets"), dir.resolve("link/secrets"), site(""))) {
+            assertThatThrownBy(() -> Layout.of(site(""), Optional.of(inside)))
+                    .hasMessageContaining("neither contains the other");
+        }
+    }
+}
