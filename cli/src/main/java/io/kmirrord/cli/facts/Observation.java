@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -103,7 +104,7 @@ public record Observation(
         return new Evidence(
                         partitions,
                         reports(partitions, faults),
-                        coordinated(),
+                        coordinator().map(this::coordinated).orElse(null),
                         nodes(),
                         new Evidence.NotListed(NOT_QUERIED))
                 .only(wanted)
@@ -250,14 +251,26 @@ public record Observation(
     }
 
     /** After a change of coordinator, two heartbeats can name the mirror. The younger lease is the valid one. */
-    private @Nullable Coordinated coordinated() {
+    private Optional<RecordValue.Heartbeat> coordinator() {
         return heartbeats.byNode().keySet().stream()
                 .map(this::running)
-                .filter(Objects::nonNull)
-                .map(heartbeat -> heartbeat.coordinated().get(facts.mirror()))
-                .filter(Objects::nonNull)
-                .min(Comparator.comparingLong(Coordinated::leaseAgeMs))
-                .orElse(null);
+                .filter(heartbeat ->
+                        heartbeat != null && heartbeat.coordinated().containsKey(facts.mirror()))
+                .min(Comparator.comparingLong(
+                        heartbeat -> coordinated(heartbeat).leaseAgeMs()));
+    }
+
+    private Coordinated coordinated(RecordValue.Heartbeat coordinator) {
+        return Objects.requireNonNull(coordinator.coordinated().get(facts.mirror()));
+    }
+
+    /** Returns the coordinator's wall clock at the start of a sync's last successful round; empty if that is unknown. */
+    public Optional<Long> syncedMs(String subject) {
+        return coordinator()
+                .flatMap(heartbeat -> Optional.ofNullable(
+                                coordinated(heartbeat).rounds().get(subject))
+                        .filter(round -> round.ageMs() >= 0)
+                        .map(round -> heartbeat.atMs() - round.ageMs()));
     }
 
     /** Adds the working daemons' bridges, and their rehearsals while a partition has yet to open. */

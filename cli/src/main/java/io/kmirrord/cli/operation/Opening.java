@@ -6,6 +6,7 @@ import io.kmirrord.cli.facts.Figure;
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.facts.Observation;
+import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.FirstReplication;
 import io.kmirrord.cli.plan.Goal;
@@ -27,6 +28,7 @@ import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.assessment.MoveEffect;
 import io.kmirrord.statemachine.assessment.MoveRule;
 import io.kmirrord.statemachine.assessment.SyncReason;
+import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.FencedTopic;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -51,6 +53,9 @@ import java.util.stream.Collectors;
 public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbeats, OffsetGapPlan gap) {
     /** Key among the details of the history. */
     private static final String FINDINGS = "findings";
+
+    /** Key among the details of the report and of the history. */
+    private static final String SOURCE = "source";
 
     /** A report, and its details for the history. */
     public record Result(ChangeReport report, Map<String, String> recorded) {}
@@ -97,7 +102,7 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
                 Snapshot.despiteErrors(check.call(), check.destination(), before, check.selected(), judged());
         Evidence known = check.evidence(seen);
         ChangeReport assessed = withFindings(report, seen, known);
-        return new Result(gaps(known).before(withUnfinished(assessed, seen, known)), missing(assessed, known));
+        return new Result(gaps(known).before(withUnfinished(assessed, seen, known)), recorded(assessed, seen, known));
     }
 
     /** Completes the report of a command that has waited for its goals. */
@@ -124,7 +129,8 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
             report = DeadlineNotice.addTo(
                     report, destination, after, topics, check.call().clock().millis());
         }
-        Result result = withDetails(report, StopDetails.of(after, goals, opened), topics, missing(report, known));
+        Result result =
+                withDetails(report, StopDetails.of(after, goals, opened), topics, recorded(report, atStop, known));
         return new Result(gaps(opened).after(withUnfinished(result.report(), seen, opened)), result.recorded());
     }
 
@@ -155,10 +161,24 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
     }
 
     private ChangeReport withFindings(ChangeReport report, Observation seen, Evidence known) {
-        return report.withFindings(check.findings(seen, known).stream()
-                .map(one -> report.phase() == ChangeReport.Phase.DRY_RUN ? one : one.afterChange())
-                .map(one -> toleratesMissing(report) ? one.with(MoveEffect.REPORTED) : one)
-                .toList());
+        return report.with(List.of(), outage(seen, known))
+                .withFindings(check.findings(seen, known).stream()
+                        .map(one -> report.phase() == ChangeReport.Phase.DRY_RUN ? one : one.afterChange())
+                        .map(one -> toleratesMissing(report) ? one.with(MoveEffect.REPORTED) : one)
+                        .toList());
+    }
+
+    /** Returns the one detail that replaces the findings of discovery and of each sync about a lost source. */
+    private Map<String, String> outage(Observation seen, Evidence known) {
+        if (check.move() != Move.FAILOVER || !known.isSourceLost()) {
+            return Map.of();
+        }
+        return Map.of(
+                SOURCE,
+                "unreachable; "
+                        + seen.syncedMs(Coordinated.GROUPS)
+                                .map(atMs -> "group offsets were last synced at " + Durations.utc(atMs))
+                                .orElse("the time of the last sync of group offsets is unknown"));
     }
 
     /** The wait ends for a topic that does not exist, but the topic is not done. */
@@ -202,10 +222,10 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
     }
 
     private Result withDetails(
-            ChangeReport report, StopDetails stopped, Set<String> topics, Map<String, String> missing) {
+            ChangeReport report, StopDetails stopped, Set<String> topics, Map<String, String> others) {
         Map<String, String> shown = new TreeMap<>();
         Map<String, String> recorded = new TreeMap<>(stopped.details());
-        recorded.putAll(missing);
+        recorded.putAll(others);
         List<RpoBound> bounds = List.of();
         ChangeReport typed = report;
         // The other moves compare with the source, and report their own result.
@@ -289,12 +309,14 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
         return report.withPartitions(results);
     }
 
-    private static Map<String, String> missing(ChangeReport assessed, Evidence known) {
-        return MissingTopics.details(
+    private Map<String, String> recorded(ChangeReport assessed, Observation seen, Evidence known) {
+        Map<String, String> details = new TreeMap<>(MissingTopics.details(
                 known,
                 assessed.findings().stream()
                         .filter(one -> one.rule() == MoveRule.MISSING)
                         .flatMap(one -> one.scope().stream())
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet())));
+        details.putAll(outage(seen, known));
+        return details;
     }
 }

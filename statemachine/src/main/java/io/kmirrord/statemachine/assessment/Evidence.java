@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.assessment;
 
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.Coordinated;
@@ -124,6 +125,15 @@ public record Evidence(
     /** Returns whether the source keeps confirming the end offset of some partition, so that it is not lost. */
     public boolean sourceResponds() {
         return partitions.stream().anyMatch(one -> one.source().isCurrent() && !one.sourceUnreachable());
+    }
+
+    /** Returns whether the partitions or discovery report that the source does not respond, and no partition contradicts them. */
+    public boolean isSourceLost() {
+        return !sourceResponds()
+                && (PartitionFindings.isSourceUnreachable(partitions)
+                        || Stream.ofNullable(reports.get(Coordinated.DISCOVERY))
+                                .anyMatch(report ->
+                                        report.counts().getOrDefault(RefusalCode.SOURCE_UNREACHABLE.name(), 0) > 0));
     }
 
     /** Returns the topics that are stopped for a drill. */

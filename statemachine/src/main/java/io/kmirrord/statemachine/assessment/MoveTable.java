@@ -135,9 +135,17 @@ public final class MoveTable {
         // topics.
         boolean unsynced =
                 move == Move.FAILBACK && evidence.partitions().stream().noneMatch(PartitionEvidence::isActive);
+        boolean lost = move == Move.FAILOVER && evidence.isSourceLost();
         return entries(evidence).stream()
+                .filter(entry -> !(lost && repeatsOutage(entry.finding())))
                 .filter(entry -> !(unsynced && entry.rule() == MoveRule.SYNC_FAILED))
                 .toList();
+    }
+
+    /** A stop ends the partitions' reports of an outage, which otherwise keep these findings out of the assessment. */
+    private static boolean repeatsOutage(Finding finding) {
+        return SyncReason.OUTAGE.contains(finding.reason())
+                || (finding.code().rule() == MoveRule.STALE && finding.scope().isEmpty());
     }
 
     /** Returns the findings of the whole assessment, in order, with the failed partitions split by their code. */

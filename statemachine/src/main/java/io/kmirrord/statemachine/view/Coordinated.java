@@ -16,6 +16,9 @@ public record Coordinated(long leaseAgeMs, Map<String, Round> rounds, long point
     /** The subject of topic discovery, here and in its {@link RecordValue.SyncReport}. */
     public static final String DISCOVERY = "topics";
 
+    /** The subject of the sync of consumer groups. */
+    public static final String GROUPS = "groups";
+
     /**
      * The last successful round of a subject.
      *

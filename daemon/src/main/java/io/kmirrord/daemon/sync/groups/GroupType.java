@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
+import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -10,7 +11,7 @@ import java.util.Map;
 /** The types of groups that are synced. Each is listed, read and written with its own requests, and recorded separately. */
 public enum GroupType {
     /** Groups that commit an offset per partition: classic, of the consumer protocol, of Streams. */
-    CONSUMER("groups"),
+    CONSUMER(Coordinated.GROUPS),
     /** Groups with a start offset per partition (KIP-932). */
     SHARE("share-groups");
 
