@@ -277,6 +277,15 @@ groups:
           summary: "Topics of mirror {{ $labels.mirror }} that are not replicated because a drill was not ended: {{ $value }}"
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrorddrillrunning
 
+      - alert: KmirrordNoStandby
+        expr: max by (cluster, mirror) (kmirrord_mirror_topics_without_standby) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Topics of mirror {{ $labels.mirror }} that were failed over and have no standby until a failback: {{ $value }}"
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordnostandby
+
       - alert: KmirrordFailbackDeadline
         expr: sum by (cluster, mirror) (kmirrord_findings{code="FAILBACK_DEADLINE"}) > 0
         for: 5m

@@ -569,6 +569,23 @@ tests:
           - labels: 'ALERTS{alertname="KmirrordDrillRunning",alertstate="firing",mirror="west",severity="warning"}'
             value: 1
 
+  - name: KmirrordNoStandby
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_mirror_topics_without_standby{mirror="west",instance="e1:9464"}'
+        values: '0 0 3x16 0 0'
+    promql_expr_test:
+      - eval_time: 16m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 17m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordNoStandby",alertstate="firing",mirror="west",severity="warning"}'
+            value: 1
+      - eval_time: 19m
+        expr: ALERTS{alertstate="firing"}
+
   - name: KmirrordFailbackDeadline
     interval: 1m
     input_series:

@@ -352,7 +352,8 @@ final class Coordination implements AutoCloseable {
                 findings,
                 DaemonFindings.recoveryPoint(coordinated, findings, read != null),
                 coordinated.pointAgeMs(),
-                coordinated.readiness());
+                coordinated.readiness(),
+                status.withoutStandby().getOrDefault(mirror, -1));
     }
 
     @Override

@@ -11,6 +11,8 @@ import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
 import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
+import io.kmirrord.statemachine.stage.MirroredTopic;
+import io.kmirrord.statemachine.stage.MirroredTopics;
 import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.Hop;
 import java.util.List;
@@ -97,6 +99,14 @@ final class EngineSources implements SourceAccess {
         return present == null
                 ? notYet()
                 : present.sourceState(mirror, SourceDrills::topicIds).thenApply(found -> found.orElse(Set.of()));
+    }
+
+    @Override
+    public CompletableFuture<List<MirroredTopic>> opposite(String mirror) {
+        Engine present = engine;
+        return present == null
+                ? notYet()
+                : present.sourceState(mirror, MirroredTopics::from).thenApply(found -> found.orElse(List.of()));
     }
 
     private static <T> CompletableFuture<T> notYet() {

@@ -10,11 +10,11 @@ import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.stage.MirroredTopic;
+import io.kmirrord.statemachine.stage.MirroredTopics;
 import io.kmirrord.statemachine.stage.Stage;
 import io.kmirrord.statemachine.stage.TopicStage;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -45,10 +45,7 @@ record StageText(MirrorReport mirror, Directions directions) {
 
     /** Returns the stages of the report's topics, the one with the most urgent step first. */
     List<StageReport> stages() {
-        Map<UUID, MirroredTopic> opposite = new HashMap<>();
-        opposite()
-                .forEach(topic ->
-                        Optional.ofNullable(topic.desired().topicId()).ifPresent(id -> opposite.put(id, topic)));
+        Map<UUID, MirroredTopic> opposite = MirroredTopics.byId(opposite());
         Set<String> shown = mirror.topics().stream().map(TopicReport::topic).collect(Collectors.toSet());
         TopicStage.Contact contact = contact();
         return directions.own().stream()

@@ -194,6 +194,7 @@ final class ReadinessCommandTest {
                 .resolvedBy(List.of(new ReadinessItem.Step(ReadinessItem.Place.SOURCE, "step of " + item)), Map.of()));
         assertThat(check(ExitCode.OK, ExitCode.PARTIAL))
                 .contains(Stream.of(Precaution.values())
+                        .filter(item -> item != Precaution.STANDBY)
                         .filter(item -> item != Precaution.SOURCE && item != Precaution.REHEARSAL)
                         .map(item -> "  " + item.word() + ": ")
                         .toList())
@@ -208,7 +209,7 @@ final class ReadinessCommandTest {
         assertThat(check(ExitCode.OK, ExitCode.PARTIAL))
                 .contains(
                         "users (unknown)",
-                        "1 unknown, " + (Precaution.values().length - 1) + " ready",
+                        "1 unknown, " + (Precaution.values().length - 2) + " ready",
                         Risk.NOT_REPORTED.text());
     }
 

@@ -16,15 +16,17 @@ import java.util.Set;
  * @param unowned their partitions that should have an actor and have none, each with the reason
  * @param groups the status of the group offset sync, by mirror
  * @param inSync findings about the ISR, by mirror
+ * @param withoutStandby failed-over topics without a standby, by mirror; -1 if that is not known yet
  */
 public record CoordinatorStatus(
         Set<String> mirrors,
         Map<String, Integer> expected,
         List<Unowned> unowned,
         Map<String, GroupSync.Status> groups,
-        Map<String, List<Finding>> inSync) {
+        Map<String, List<Finding>> inSync,
+        Map<String, Integer> withoutStandby) {
     public static final CoordinatorStatus NONE =
-            new CoordinatorStatus(Set.of(), Map.of(), List.of(), Map.of(), Map.of());
+            new CoordinatorStatus(Set.of(), Map.of(), List.of(), Map.of(), Map.of(), Map.of());
 
     public CoordinatorStatus {
         mirrors = Set.copyOf(mirrors);
@@ -32,5 +34,6 @@ public record CoordinatorStatus(
         unowned = List.copyOf(unowned);
         groups = Map.copyOf(groups);
         inSync = Map.copyOf(inSync);
+        withoutStandby = Map.copyOf(withoutStandby);
     }
 }

@@ -257,10 +257,13 @@ public final class MirrorCoordinator implements AutoCloseable {
     private void report() {
         Map<String, GroupSync.Status> groups = new HashMap<>();
         Map<String, List<Finding>> inSync = new HashMap<>();
+        Map<String, Integer> withoutStandby = new HashMap<>();
         leases.forEach((mirror, lease) -> {
+            withoutStandby.put(mirror, lease.withoutStandby());
             groups.put(mirror, lease.groups());
             inSync.put(mirror, lease.inSync());
         });
-        status = new CoordinatorStatus(leases.keySet(), watchdog.expected(), watchdog.unowned(), groups, inSync);
+        status = new CoordinatorStatus(
+                leases.keySet(), watchdog.expected(), watchdog.unowned(), groups, inSync, withoutStandby);
     }
 }

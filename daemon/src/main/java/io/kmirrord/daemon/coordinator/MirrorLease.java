@@ -31,6 +31,7 @@ import io.kmirrord.daemon.coordinator.watch.PeriodicCheck;
 import io.kmirrord.daemon.coordinator.watch.RepairedTopics;
 import io.kmirrord.daemon.coordinator.watch.SourceTombstones;
 import io.kmirrord.daemon.coordinator.watch.SourceWrites;
+import io.kmirrord.daemon.coordinator.watch.StandbyCheck;
 import io.kmirrord.daemon.coordinator.watch.SwitchoverWatch;
 import io.kmirrord.daemon.shard.TaskThread;
 import io.kmirrord.daemon.shard.TaskThread.Task;
@@ -87,6 +88,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     private final GroupSync shares;
     private final AclSync acls;
     private final InSyncCheck inSync;
+    private final StandbyCheck standby;
     private final ConsistentMirror consistent;
     private final Map<String, Rounds> rounds;
     private final Supplier<@Nullable Duration> configCheck;
@@ -150,6 +152,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         topics.after(FIRST, lineage);
         topics.after(FIRST, holds);
         beginnings = new PeriodicCheck<>(calls, LostBeginnings.SUBJECT, new LostBeginnings(calls));
+        standby = new StandbyCheck(calls);
         scheduleChecks();
         inSync = new InSyncCheck(calls);
         topics.after(FIRST, regular("check of in-sync replicas", inSync::run));
@@ -160,6 +163,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     }
 
     private void scheduleChecks() {
+        topics.after(FIRST, regular("check of the standby", standby::run));
         drift.after(FIRST, regular("compaction holds of drills", new DrillHolds(calls)::run));
         topics.after(FIRST, regular("check of tombstone retention", new SourceTombstones(calls)::run));
         drift.after(FIRST, request("check of failback deadlines", new FailbackDeadlines(calls)::run));
@@ -358,6 +362,11 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     /** Returns the findings about the ISR of the mirror partitions. */
     List<Finding> inSync() {
         return inSync.findings();
+    }
+
+    /** Returns the number of failed-over topics without a standby; -1 if it is not known yet. */
+    int withoutStandby() {
+        return standby.withoutStandby();
     }
 
     /** Progress of the syncs of group offsets. */

@@ -10,6 +10,7 @@ import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
+import io.kmirrord.statemachine.stage.MirroredTopic;
 import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.Hop;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ public final class FakeTopics implements SourceAccess {
     private final FakeAdmin admin = new FakeAdmin();
     private SourcePosition position = new SourcePosition.Absent();
     private List<UnfinishedSwitchover> switchovers = List.of();
+    private List<MirroredTopic> opposite = List.of();
     private Set<UUID> drilled = Set.of();
     private Optional<SourceSite> site = Optional.empty();
     private Set<Integer> brokers = Set.of();
@@ -133,6 +135,16 @@ public final class FakeTopics implements SourceAccess {
     /** Lets only the requests for the source's own mirrors fail. */
     public synchronized void failUpstream(RuntimeException reason) {
         upstreamFailure = reason;
+    }
+
+    /** Sets the topics of the source's own mirrors of this cluster. */
+    public synchronized void mirrorBack(List<MirroredTopic> topics) {
+        opposite = topics;
+    }
+
+    @Override
+    public synchronized CompletableFuture<List<MirroredTopic>> opposite(String mirror) {
+        return failure == null ? CompletableFuture.completedFuture(opposite) : CompletableFuture.failedFuture(failure);
     }
 
     /** Sets the position that the source reports for its own mirrors of this cluster, for every partition. */

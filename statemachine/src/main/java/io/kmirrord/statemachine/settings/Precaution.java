@@ -31,7 +31,9 @@ public enum Precaution {
     CHANGELOGS(Capability.READINESS),
     FAILBACK(Capability.READINESS),
     SWITCHOVER(Capability.READINESS),
-    DRILL(Capability.READINESS);
+    DRILL(Capability.READINESS),
+    /** Not in the report: dismissing it ends the alert about failed-over topics without a standby. */
+    STANDBY(Capability.STANDBY_ALERT);
 
     /** The mirror setting that lists the items whose risk the operator accepts. */
     public static final String DISMISSED = "check.dismissed";
@@ -62,7 +64,7 @@ public enum Precaution {
 
     /** Returns the items that the coordinator evaluates. The others come from the assessment and from every daemon. */
     public static Set<Precaution> ofCoordinator() {
-        return EnumSet.complementOf(EnumSet.of(HEALTH, SOURCE, REHEARSAL));
+        return EnumSet.complementOf(EnumSet.of(HEALTH, SOURCE, REHEARSAL, STANDBY));
     }
 
     /** Returns the items that a mirror's settings dismiss. No other setting needs to be valid. */

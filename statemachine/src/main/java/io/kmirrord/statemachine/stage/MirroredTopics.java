@@ -13,7 +13,9 @@ import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import io.kmirrord.statemachine.view.StoredVerb;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -67,6 +69,13 @@ public final class MirroredTopics {
                         .isPresent())
                 .flatMap(mirror -> of(view, mirror).stream())
                 .toList();
+    }
+
+    /** Returns the topics whose id is known, by that id, which is the same on both clusters. The map accepts null as a key to look up. */
+    public static Map<UUID, MirroredTopic> byId(List<MirroredTopic> topics) {
+        Map<UUID, MirroredTopic> found = new HashMap<>();
+        topics.forEach(topic -> Optional.ofNullable(topic.desired().topicId()).ifPresent(id -> found.put(id, topic)));
+        return found;
     }
 
     private MirroredTopic read(DesiredTopic topic) {

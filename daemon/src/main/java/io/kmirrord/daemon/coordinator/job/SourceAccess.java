@@ -6,6 +6,7 @@ import io.kmirrord.daemon.source.SourceListing;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
+import io.kmirrord.statemachine.stage.MirroredTopic;
 import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.Hop;
 import java.util.List;
@@ -40,6 +41,9 @@ public interface SourceAccess {
 
     /** Reads the ids of the topics that a mirror's source has mirrored from this cluster, and has stopped for a drill. */
     CompletableFuture<Set<UUID>> drilled(String mirror);
+
+    /** Reads the topics that a mirror's source replicates from this cluster, or once did; none if it has no state topic. */
+    CompletableFuture<List<MirroredTopic>> opposite(String mirror);
 
     /** Reads the daemons and mirror topics of a mirror's source; empty if it has no state topic. */
     CompletableFuture<Optional<SourceSite>> site(String mirror);

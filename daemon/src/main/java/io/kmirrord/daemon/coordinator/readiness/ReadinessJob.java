@@ -135,7 +135,8 @@ public final class ReadinessJob {
 
     private ReadinessItem rule(Precaution item, Reads reads, ConsumerRules consumers) {
         return switch (item) {
-            case HEALTH, SOURCE, REHEARSAL -> throw new IllegalArgumentException("mirrorctl evaluates " + item.word());
+            case HEALTH, SOURCE, REHEARSAL, STANDBY ->
+                throw new IllegalArgumentException("the coordinator does not evaluate " + item.word());
             case TOPICS -> new ForgottenTopics(reads).item();
             case CONFIGS -> new ConfigRules(reads, replicas).configs();
             case TRANSACTIONS -> new ConsistencyRules(reads, transactional).transactions();

@@ -22,6 +22,7 @@ import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.stage.MirroredTopic;
 import io.kmirrord.statemachine.view.CheckOutcome;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.Editions;
@@ -182,6 +183,11 @@ public final class StartCheck {
         @Override
         public CompletableFuture<Optional<SourceSite>> site(String mirror) {
             return others.site(mirror);
+        }
+
+        @Override
+        public CompletableFuture<List<MirroredTopic>> opposite(String mirror) {
+            return others.opposite(mirror);
         }
 
         @Override

@@ -71,6 +71,7 @@ public record DaemonSnapshot(
      * @param findings about the mirror as a whole
      * @param recoveryPoint 1 if a recent search found a consistent recovery point, else 0; -1 if the coordinator does not search
      * @param recoveryPointAgeMs as in {@link io.kmirrord.statemachine.view.Coordinated#pointAgeMs}
+     * @param withoutStandby topics that were failed over and not failed back; -1 if that is not known yet
      */
     public record Ownership(
             String mirror,
@@ -81,7 +82,8 @@ public record DaemonSnapshot(
             List<Finding> findings,
             int recoveryPoint,
             long recoveryPointAgeMs,
-            ReadinessSummary readiness) {
+            ReadinessSummary readiness,
+            int withoutStandby) {
         public Ownership {
             notSynced = Map.copyOf(notSynced);
             findings = List.copyOf(findings);

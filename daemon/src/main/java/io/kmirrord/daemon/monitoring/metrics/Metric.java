@@ -47,6 +47,12 @@ public enum Metric {
                     + " coordinator while the mirror has running topics, and up to 15 minutes old",
             "mirror",
             "status"),
+    WITHOUT_STANDBY(
+            Kind.GAUGE,
+            "kmirrord_mirror_topics_without_standby",
+            "Topics that were failed over and that the source is not known to mirror back; 0 if check.dismissed has standby."
+                    + " Published by the coordinator",
+            "mirror"),
     RPO_USED(
             Kind.GAUGE,
             "kmirrord_rpo_used_ratio",

@@ -88,6 +88,7 @@ final class SnapshotGauges {
         perMirror(Metric.GROUP_SYNC_AGE, coordinated, owned -> owned.groups().ageMs() / MS_PER_SECOND);
         perMirror(Metric.RECOVERY_POINT, coordinated, DaemonSnapshot.Ownership::recoveryPoint);
         perMirror(Metric.RECOVERY_POINT_AGE, coordinated, owned -> owned.recoveryPointAgeMs() / MS_PER_SECOND);
+        perMirror(Metric.WITHOUT_STANDBY, coordinated, DaemonSnapshot.Ownership::withoutStandby);
         perMirror(Metric.RPO_USED, snapshot.rpoUsed(), Double::doubleValue);
         notSynced(snapshot);
         readiness(snapshot);

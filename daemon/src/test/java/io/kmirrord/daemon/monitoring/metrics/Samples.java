@@ -62,7 +62,8 @@ final class Samples {
                     List.of(new Finding(FindingCode.TOPIC_MISSING, "EXISTS_AT_DESTINATION", 1, List.of("t-new"), -1)),
                     1,
                     2_500,
-                    new ReadinessSummary(true, List.of("acls", "drill"), List.of()))),
+                    new ReadinessSummary(true, List.of("acls", "drill"), List.of()),
+                    2)),
             new FetchMemory(1_048_576, 134_217_728),
             new FetchPace.Status(16_000_000, Map.of("west", Map.of(FetchPace.Reason.CLIENTS, 2))),
             new BridgeHealth(
