@@ -57,7 +57,9 @@ public record ChangeReport(
         /** A promotion or switchover left something behind on the source, or that is unknown. */
         LEFT_BEHIND("left behind"),
         /** A consistent failover may have torn transactions. */
-        NOT_CONSISTENT("not consistent");
+        NOT_CONSISTENT("not consistent"),
+        /** A consistent failover of a site has left out the topics of an ended drill. */
+        STILL_READ_ONLY("still read-only");
 
         private final String key;
 

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param left the mirror's other running topics
  * @param command the failover with the confirmation that it needs; null if it needs no further one
  * @param loss the records that are not replicated, without the truncation
+ * @param incomplete why the failover would exit with 7; empty if it would not
  */
 public record RecoveryPointReport(
         String verb,
@@ -35,14 +36,24 @@ public record RecoveryPointReport(
         @Nullable String command,
         @JsonIgnore List<MoveFinding> findings,
         @JsonIgnore Figure loss,
-        @JsonIgnore List<String> warnings)
+        @JsonIgnore List<String> warnings,
+        @JsonIgnore String incomplete)
         implements Report {
     private static final int NOT_COVERED_SHOWN = 20;
 
     /** Scripts interpret 0 to mean that the same failover would succeed. */
     @Override
     public int exitCode() {
-        return command == null ? ExitCode.OK : ExitCode.REFUSED;
+        if (command != null) {
+            return ExitCode.REFUSED;
+        }
+        return incomplete.isEmpty() ? ExitCode.OK : ExitCode.PARTIAL;
+    }
+
+    /** Returns a copy for a failover that would leave topics out. */
+    public RecoveryPointReport leavingOut(String why) {
+        return new RecoveryPointReport(
+                verb, mirror, topics, recoveryPoint, recoverySets, left, command, findings, loss, warnings, why);
     }
 
     @Override

@@ -125,6 +125,9 @@ record SiteText(SiteReport report, boolean all) {
     }
 
     private String status(Member one) {
+        if (one.result() instanceof RecoveryPointReport && one.exitCode() == ExitCode.PARTIAL) {
+            return "INCOMPLETE";
+        }
         if (report.preview()) {
             return one.exitCode() != ExitCode.OK ? "BLOCKED" : one.blocked().isEmpty() ? "planned" : "NOT READY";
         }
@@ -149,10 +152,15 @@ record SiteText(SiteReport report, boolean all) {
         if (one.result() instanceof RecoveryPointReport point && point.command() != null) {
             add.accept(point.command(), "to accept its old recovery point, run `" + point.command() + "`");
         }
+        if (one.result() instanceof RecoveryPointReport point
+                && !point.incomplete().isEmpty()) {
+            add.accept(point.incomplete(), point.incomplete());
+        }
         if (one.result() instanceof ChangeReport change) {
+            // Each mirror has its own command for the topics that are still read-only.
             change.shortfalls()
                     .forEach((kind, reason) -> add.accept(
-                            kind.key(),
+                            kind == ChangeReport.Shortfall.STILL_READ_ONLY ? reason : kind.key(),
                             kind.key() + ": " + reason + remedy(change.layout().remedy())));
             change.missing().stream()
                     .collect(Collectors.groupingBy(

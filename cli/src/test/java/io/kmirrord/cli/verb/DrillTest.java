@@ -98,10 +98,7 @@ final class DrillTest {
         assertThat(view.mirror("west").orElseThrow().started()).isEqualTo(PATTERNS);
     }
 
-    @Test
-    void aDrillEndsWithoutItsSource() {
-        run(ExitCode.OK, "failover west --drill");
-        assertThat(run(ExitCode.OK, "plan failover west")).contains("`mirrorctl end-drill west`");
+    private void loseSource() {
         cluster.state.react(record -> {
             if (record.key() instanceof RecordKey.Request key && record.value() != null) {
                 Rejection rejection = new Rejection(RefusalCode.SOURCE_UNREACHABLE.name(), Map.of());
@@ -113,6 +110,27 @@ final class DrillTest {
                     ? started(key.topic(), key.generation()).stream().skip(1).toList()
                     : List.of();
         });
+    }
+
+    @Test
+    void afterAPartialDrillOfAConsistentMirrorOnlyItsTopicsFailOverPlainly() {
+        VerbFixture.upgradeDaemons(cluster, 0);
+        run(ExitCode.OK, "config west --set consistent.failover=true");
+        run(ExitCode.OK, "failover west --drill --topics users");
+        loseSource();
+        assertThat(run(ExitCode.OK, "end-drill west --yes").replaceAll("\\s+", " "))
+                .containsSubsequence(
+                        "`mirrorctl failover west --consistent --exclude users`",
+                        "`mirrorctl failover west --topics users`",
+                        "can be torn")
+                .doesNotContain("`mirrorctl failover west`");
+    }
+
+    @Test
+    void aDrillEndsWithoutItsSource() {
+        run(ExitCode.OK, "failover west --drill");
+        assertThat(run(ExitCode.OK, "plan failover west")).contains("`mirrorctl end-drill west`");
+        loseSource();
         assertThat(run(ExitCode.REFUSED, "end-drill west --yes"))
                 .as("older daemons need the source")
                 .contains("SOURCE_UNREACHABLE");

@@ -18,9 +18,13 @@ import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.DrillEnd;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoveryPoint;
+import io.kmirrord.statemachine.view.RecoveryProblem;
+import io.kmirrord.statemachine.view.RecoverySets;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.PartitionProgress;
@@ -29,6 +33,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -188,6 +193,79 @@ final class SiteFailoverTest {
                         text -> assertThat(text).contains("c: recovery point", "plus the truncation of 340 offsets"));
         run(0, "failover --source west --consistent --yes");
         assertThat(stopped()).containsExactly("a", "b");
+    }
+
+    /** Mirror c gets the topic "drilled", without which its coordinator finds a recovery point. */
+    private void blockByTopic(boolean endedDrill) {
+        mirror("c", "west", "W", true);
+        cluster.topics.put("drilled", Samples.facts("drilled", 1));
+        cluster.state.seed(
+                Samples.desired("c", "drilled", Desired.MIRRORING),
+                Samples.state("c", "drilled", 0, StateName.MIRRORING, 4));
+        if (endedDrill) {
+            cluster.state.seed(new StateRecord(
+                    new RecordKey.DrillEnd("c", "drilled"),
+                    new DrillEnd(Samples.GENERATION, 1 << 20, true, null, FakeCluster.NOW_MS)));
+        }
+        Map<String, String> blocked = new HashMap<>(RecoverySets.of(List.of(RecoverySets.TopicSet.blocked(
+                        List.of("drilled"),
+                        List.of(),
+                        new RecoveryProblem(RecoveryCause.NOT_RECORDED, "not recorded"))))
+                .details());
+        blocked.put("code", DaemonRequest.ConsistentFailover.NO_RECOVERY_POINT);
+        RecoveryPoint point = new RecoveryPoint(FakeCluster.NOW_MS - 1_500, 1_200, 7, 2, 0, 0, List.of(), 0, List.of());
+        cluster.state.also(record -> {
+            if (!(record.key() instanceof RecordKey.Request key)
+                    || !(record.value() instanceof DaemonRequest.CoordinatorRequest)
+                    || !key.mirror().equals("c")) {
+                return List.of();
+            }
+            boolean scoped = record.value() instanceof DaemonRequest.ScopedFailover;
+            StateRecord outcome = new StateRecord(
+                    new RecordKey.RequestOutcome("c", key.requestId()),
+                    new RecordValue.Outcome(scoped, "said", 1, FakeCluster.NOW_MS, scoped ? point.details() : blocked));
+            return record.value() instanceof DaemonRequest.ScopedFailover request && !request.preview()
+                    ? List.of(
+                            new StateRecord(
+                                    new RecordKey.MirrorTopic("c", "tc", Samples.GENERATION, 1, "coordinator"),
+                                    StateValues.topic(Samples.id("tc"), Desired.STOPPED, false, false, 1)
+                                            .withRewind(new Rewind(Map.of(), true))),
+                            Samples.state("c", "tc", 0, StateName.STOPPED, 20),
+                            outcome)
+                    : List.of(outcome);
+        });
+    }
+
+    @Test
+    void theOtherTopicsOfAnEndedDrillFailOverConsistently() {
+        blockByTopic(true);
+        String plain = "`mirrorctl failover c --topics drilled`";
+        assertThat(run(ExitCode.REFUSED, "failover c --consistent --yes").err())
+                .containsSubsequence("`mirrorctl failover c --consistent --exclude drilled`", plain)
+                .doesNotContain("`mirrorctl failover c`");
+        assertThat(run(ExitCode.PARTIAL, "plan failover --source west --consistent")
+                        .out())
+                .containsPattern("c +consistent +INCOMPLETE")
+                .containsIgnoringWhitespaces(plain);
+        for (int repetition = 0; repetition < 2; repetition++) {
+            assertThat(run(ExitCode.PARTIAL, "failover --source west --consistent --yes")
+                            .out())
+                    .contains("2 of 3 mirrors done")
+                    .containsIgnoringWhitespaces("c: still read-only: drilled", plain, "can be torn");
+        }
+        assertThat(cluster.state.view().desired("c", "tc").orElseThrow().rewind())
+                .isNotNull();
+        assertThat(stopped()).containsExactly("a", "b");
+    }
+
+    @Test
+    void aTopicThatIsBlockedForAnotherReasonKeepsItsMirrorFenced() {
+        blockByTopic(false);
+        assertThat(run(ExitCode.PARTIAL, "failover --source west --consistent --yes")
+                        .out())
+                .containsPattern("c +consistent +FAILED");
+        assertThat(cluster.state.view().desired("c", "tc").orElseThrow().state())
+                .isEqualTo(Desired.MIRRORING);
     }
 
     @Test

@@ -22,6 +22,7 @@ import io.kmirrord.cli.plan.ConsistentPlan;
 import io.kmirrord.cli.plan.ConsistentPlan.Selection;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.DrillMarks;
+import io.kmirrord.cli.plan.EndedDrill;
 import io.kmirrord.cli.plan.MoveTarget;
 import io.kmirrord.cli.plan.OffsetGapPlan;
 import io.kmirrord.cli.plan.Patterns;
@@ -75,6 +76,14 @@ public record ConsistentRun(
     /** Returns the recovery point, and changes nothing. */
     public RecoveryPointReport preview() {
         return preview(select());
+    }
+
+    /** Returns the topics that keep this failover from a recovery point because of their drill. Previews it only after a recent drill. */
+    EndedDrill blockedByDrill() {
+        boolean ended =
+                destination.readToEnd(view -> plan.unfinished(view).isEmpty() && EndedDrill.isRecent(view, mirror()));
+        RecoverySets sets = ended && !drill ? previewed().map(this::sets).orElse(RecoverySets.NONE) : RecoverySets.NONE;
+        return destination.read(view -> EndedDrill.blocked(view, mirror(), sets));
     }
 
     /** Runs the failover, and returns the result. */
@@ -217,14 +226,17 @@ public record ConsistentRun(
         }
     }
 
-    private RecoveryPointReport preview(Selection selection) {
-        Outcome outcome = requests()
+    private Optional<Outcome> previewed() {
+        return requests()
                 .call(
                         expiresMs -> plan.message(true, expiresMs),
                         Requests.Cleanup.OUTCOME,
                         "nothing was changed",
-                        (key, response) -> response)
-                .orElseThrow(() -> error(CliError.NO_PREVIEW, mirror(), silence()));
+                        (key, response) -> response);
+    }
+
+    private RecoveryPointReport preview(Selection selection) {
+        Outcome outcome = previewed().orElseThrow(() -> error(CliError.NO_PREVIEW, mirror(), silence()));
         if (has(outcome, ConsistentFailover.UNFINISHED)) {
             throw unfinished(outcome);
         }
@@ -257,7 +269,8 @@ public record ConsistentRun(
                         : plan.command(sets, selection.running(), drill).orElse(null),
                 check.findings(seen),
                 Figure.of(Assessment.of(known, call.clock().millis()).loss()),
-                warnings);
+                warnings,
+                "");
     }
 
     private void confirm(Consent consent, RecoveryPointReport preview, Selection selection) {
@@ -407,6 +420,12 @@ public record ConsistentRun(
                 : "to fail over the other topics consistently";
         CliException rejected = error(CliError.NO_RECOVERY_POINT, mirror(), except, detail)
                 .with(new CliException.Recovery(cause, sets, call.daemonsNowMs(destination)));
+        EndedDrill ended = destination.read(view -> EndedDrill.blocked(view, mirror(), sets));
+        if (!drill && !ended.topics().isEmpty()) {
+            return rejected.withRemedy(
+                    command.map(line -> purpose + ", run `" + line + "`. Then ").orElse("")
+                            + ended.plain(plan.gap().option()));
+        }
         return command.map(line -> rejected.withRemedy(purpose + ", run `" + line + "`. " + plain()))
                 .orElse(rejected);
     }

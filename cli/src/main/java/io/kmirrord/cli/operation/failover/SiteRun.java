@@ -13,6 +13,7 @@ import io.kmirrord.cli.operation.MoveCheck;
 import io.kmirrord.cli.plan.ConsistentPlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.DrillMarks;
+import io.kmirrord.cli.plan.EndedDrill;
 import io.kmirrord.cli.plan.OffsetGapPlan;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.SiteSelection;
@@ -20,7 +21,9 @@ import io.kmirrord.cli.plan.StopDetails;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.InterruptNotice;
 import io.kmirrord.cli.progress.ProgressLines;
+import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.ErrorReport;
+import io.kmirrord.cli.report.RecoveryPointReport;
 import io.kmirrord.cli.report.Report;
 import io.kmirrord.cli.report.SiteReport;
 import io.kmirrord.cli.report.SiteReport.Member;
@@ -29,6 +32,7 @@ import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -110,7 +114,7 @@ public final class SiteRun {
         return each(
                 true,
                 (own, state, consistent) -> consistent
-                        ? consistentRun(own, state, MovePreview.SURVEY_TIMEOUT).preview()
+                        ? previewConsistent(own, state, MovePreview.SURVEY_TIMEOUT)
                         : new MovePreview(own, options.verb()).run(state, ALL, Set.of()));
     }
 
@@ -132,14 +136,14 @@ public final class SiteRun {
         return each(
                 false,
                 (own, state, consistent) -> consistent
-                        ? consistentRun(own, state, mode.timeout()).carryOut(mode, given)
+                        ? failOverConsistently(own, state, mode, given)
                         : plainRun(own, mode).carryOut(state, given));
     }
 
     private SiteReport dryRun(Duration timeout) {
         return each(true, (own, state, consistent) -> {
             if (consistent) {
-                return consistentRun(own, state, timeout).preview();
+                return previewConsistent(own, state, timeout);
             }
             MoveCheck check = new MoveCheck(own, state, own.mirror(), Move.FAILOVER, topic -> true, Set.of());
             return plainRun(own, ChangeMode.dryRun(timeout))
@@ -172,9 +176,42 @@ public final class SiteRun {
         return new DesiredStateRun(own, options.verb(), ALL, mode, options.awaitsLeaders(), options.gap());
     }
 
-    private ConsistentRun consistentRun(Invocation own, Destination state, Duration timeout) {
-        return new ConsistentRun(
-                own, state, new ConsistentPlan(own.mirror(), ALL).with(options.gap()), timeout, isDrill());
+    private ConsistentRun consistentRun(Invocation own, Destination state, Duration timeout, List<String> excluded) {
+        ConsistentPlan plan = new ConsistentPlan(
+                own.mirror(), ALL, Patterns.parse(excluded), DaemonRequest.ScopedFailover.UNCONFIRMED, options.gap());
+        return new ConsistentRun(own, state, plan, timeout, isDrill());
+    }
+
+    /** Returns the topics that an ended drill has left without a recovery point, if the mirror's other topics can fail over without them. */
+    private Optional<EndedDrill> toExclude(Invocation own, Destination state, Duration timeout) {
+        return Optional.of(consistentRun(own, state, timeout, List.of()).blockedByDrill())
+                .filter(ended -> !ended.topics().isEmpty() && ended.hasOthers());
+    }
+
+    private Report previewConsistent(Invocation own, Destination state, Duration timeout) {
+        Optional<EndedDrill> ended = toExclude(own, state, timeout);
+        RecoveryPointReport report = consistentRun(
+                        own, state, timeout, ended.map(EndedDrill::topics).orElse(List.of()))
+                .preview();
+        return ended.map(drill -> report.leavingOut(Texts.some(drill.topics()) + " would stay read-only; afterwards, "
+                        + drill.plain(options.gap().option())))
+                .orElse(report);
+    }
+
+    /** The operator decides on the plain failover of the excluded topics. */
+    private Report failOverConsistently(Invocation own, Destination state, ChangeMode mode, Consent consent) {
+        Optional<EndedDrill> ended = toExclude(own, state, mode.timeout());
+        ChangeReport report = consistentRun(
+                        own,
+                        state,
+                        mode.timeout(),
+                        ended.map(EndedDrill::topics).orElse(List.of()))
+                .carryOut(mode, consent);
+        return ended.map(drill -> report.withShortfalls(Map.of(
+                        ChangeReport.Shortfall.STILL_READ_ONLY,
+                        Texts.some(drill.topics()) + "; "
+                                + drill.plain(options.gap().option()))))
+                .orElse(report);
     }
 
     private SiteReport each(boolean preview, Step step) {

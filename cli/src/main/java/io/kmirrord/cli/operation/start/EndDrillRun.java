@@ -12,6 +12,7 @@ import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.plan.DrillRestart;
 import io.kmirrord.cli.plan.EndDrillPlan;
+import io.kmirrord.cli.plan.EndedDrill;
 import io.kmirrord.cli.plan.FromScratch;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Plan;
@@ -90,7 +91,7 @@ public record EndDrillRun(
         try {
             return withSource(destination, consent, plan, restart)
                     .withNext("run `mirrorctl describe " + call.mirror() + "` until the mirror is healthy again"
-                            + (plan.stopped().isEmpty() ? " or, " + failOver() : ""));
+                            + (plan.stopped().isEmpty() ? " or, " + failOver(restart) : ""));
         } catch (CliException e) {
             if (!supported || !RefusalCode.SOURCE_UNREACHABLE.name().equals(e.reason())) {
                 throw e;
@@ -99,8 +100,16 @@ public record EndDrillRun(
         }
     }
 
-    private String failOver() {
-        return "if the source is lost, run `mirrorctl failover " + call.mirror() + "`";
+    private static boolean isConsistent(DrillRestart restart) {
+        return Boolean.parseBoolean(restart.facts().definition().config().get(MirrorSettings.CONSISTENT));
+    }
+
+    private String failOver(DrillRestart restart) {
+        return "if the source is lost, run `mirrorctl "
+                + (isConsistent(restart)
+                        ? "plan failover " + call.mirror() + " --consistent"
+                        : "failover " + call.mirror())
+                + "`";
     }
 
     private boolean isSourceSilent(Destination destination, DrillRestart restart) {
@@ -146,7 +155,12 @@ public record EndDrillRun(
         StartRequestPlan start = start(run, plan);
         Function<StateView, Plan> decide =
                 view -> restart.withoutSource(view, start, run.carried().stamp());
-        String next = failOver();
+        String next = isConsistent(restart)
+                ? "if the source is lost, "
+                        + destination
+                                .read(view -> EndedDrill.withoutSource(view, call.mirror(), plan.topics()))
+                                .advice()
+                : failOver(restart);
         List<String> warnings = confirmConsumers ? List.of() : checkConsumers(destination, plan);
         if (mode.dryRun()) {
             return run.carried()
@@ -173,13 +187,7 @@ public record EndDrillRun(
             return report.withNext("run end-drill again; until it succeeds, a failover can keep test records");
         }
         finish(run, plan);
-        boolean consistent =
-                Boolean.parseBoolean(restart.facts().definition().config().get(MirrorSettings.CONSISTENT));
-        return report.withNext(
-                consistent
-                        ? next
-                                + " without --consistent. It keeps the recovery point of a consistent drill, and these topics get no new one without the source"
-                        : next);
+        return report.withNext(next);
     }
 
     /** Rejects active groups. For groups that cannot be listed it returns a warning, because the failover is waiting for this command. */
