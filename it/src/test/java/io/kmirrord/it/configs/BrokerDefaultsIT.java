@@ -2,17 +2,22 @@
 package io.kmirrord.it.configs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.kmirrord.it.fixture.Records;
+import io.kmirrord.it.fixture.ShareGroups;
 import io.kmirrord.statemachine.brokers.BrokerComparison;
 import io.kmirrord.statemachine.brokers.BrokerConfig;
 import io.kmirrord.statemachine.brokers.FeatureLevel;
 import io.kmirrord.statemachine.brokers.GroupFeature;
 import io.kmirrord.statetopic.kafka.AdminBrokers;
+import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.ClusterBrokers;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaVersion;
 import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +26,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Compares real brokers of the oldest and newest Kafka versions, whose defaults and keys differ. */
+/** Reads and compares real brokers of the oldest and newest Kafka versions, whose defaults and keys differ. */
 @Tag("versions")
 final class BrokerDefaultsIT {
     @RegisterExtension
@@ -56,6 +66,33 @@ final class BrokerDefaultsIT {
                         .isEqualTo(new BrokerComparison(List.of(), List.of()));
             }
         });
+    }
+
+    @Test
+    void aShareGroupUsesTheSecondLevelOnlyWithADeadLetterQueue() {
+        try (KafkaCluster cluster = CLUSTERS.start("shares", KafkaCluster.builder());
+                Admin admin = cluster.admin();
+                ShareGroups groups = new ShareGroups(cluster)) {
+            ClusterBrokers brokers = new AdminBrokers(() -> CompletableFuture.completedFuture(admin));
+            Records.create(cluster, "jobs", 1, 1);
+            Records.create(
+                    cluster,
+                    new NewTopic("dlq.jobs", 1, (short) 1)
+                            .configs(Map.of("errors.deadletterqueue.group.enable", "true")));
+            groups.set("workers", new TopicPartition("jobs", 0), 0);
+            assertThat(brokers.groups(any -> true).join()).isEqualTo(Map.of(GroupFeature.SHARE, Set.of("workers")));
+            assertThat(brokers.groups(any -> false).join()).isEmpty();
+
+            AlterConfigOp queue = new AlterConfigOp(
+                    new ConfigEntry("errors.deadletterqueue.topic.name", "dlq.jobs"), AlterConfigOp.OpType.SET);
+            Answers.future(admin.incrementalAlterConfigs(
+                                    Map.of(new ConfigResource(ConfigResource.Type.GROUP, "workers"), List.of(queue)))
+                            .all())
+                    .join();
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(brokers.groups(any -> true).join())
+                            .containsEntry(GroupFeature.DEAD_LETTER_QUEUE, Set.of("workers")));
+        }
     }
 
     private static List<KafkaVersion> ends(List<KafkaVersion> versions) {

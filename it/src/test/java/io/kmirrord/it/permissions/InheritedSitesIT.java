@@ -10,6 +10,7 @@ import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.security.AclCommands;
+import io.kmirrord.testkit.security.ClusterSecurity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -54,6 +55,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class InheritedSitesIT {
     private static final String ALLOW_EVERYONE = "allow.everyone.if.no.acl.found";
+    private static final String SUPER_USERS = "User:" + ClusterSecurity.SUPER_USER + ";User:etl";
     private static final String APP = SecuredDestination.APPLICATION;
 
     @RegisterExtension
@@ -72,6 +74,7 @@ final class InheritedSitesIT {
                         builder -> builder.property(ALLOW_EVERYONE, "true")
                                 .property("transaction.max.timeout.ms", "3600000")
                                 .property("offset.metadata.max.bytes", "65536")
+                                .property("super.users", SUPER_USERS)
                                 .property("num.partitions", "6")),
                 () -> SecuredDestination.start(CLUSTERS, "east", Map.of("discovery.interval.ms", "5000")),
                 List::of);
@@ -79,11 +82,6 @@ final class InheritedSitesIT {
         east = sites.get(1);
         west.daemon().close();
         west.serveAsSourceOf(east);
-        west.security()
-                .admit(
-                        west.cluster(),
-                        List.of("shop"),
-                        AclCommands.parse("acl --allow-principal User:mirror --operation DescribeConfigs --cluster"));
     }
 
     @Test
@@ -187,6 +185,9 @@ final class InheritedSitesIT {
         Records.create(west.cluster(), "orders-in", 1, 1);
         Records.create(west.cluster(), "scratch", 1, 1);
         Records.create(east.cluster(), "scratch", 1, 1);
+        west.security().admit(west.cluster(), List.of("etl"), List.of());
+        east.security().admit(east.cluster(), List.of("etl"), List.of());
+        Records.create(east.cluster(), "orders-out", 1, 1);
         run("create apps --source west --topics orders-in");
         run("start apps");
         assertThat(check("apps")).contains("transaction.max.timeout.ms").doesNotContain("group.version");
@@ -194,6 +195,7 @@ final class InheritedSitesIT {
         process(west, "first");
         assertThatThrownBy(() -> process(east, "too early")).hasStackTraceContaining("transaction.max.timeout.ms");
         assertThatThrownBy(() -> write(APP, "scratch")).hasCauseInstanceOf(TopicAuthorizationException.class);
+        assertThatThrownBy(() -> write("etl", "orders-out")).hasCauseInstanceOf(TopicAuthorizationException.class);
         String report = check("apps");
         assertThat(report)
                 .contains(
@@ -210,6 +212,7 @@ final class InheritedSitesIT {
 
         run("promote apps --yes --timeout 3m");
         process(east, "second");
+        write("etl", "orders-out");
     }
 
     private static void follow(String report) throws Exception {
@@ -226,6 +229,8 @@ final class InheritedSitesIT {
         assertThat(settings)
                 .as(report)
                 .containsOnlyKeys(ALLOW_EVERYONE, "offset.metadata.max.bytes", "transaction.max.timeout.ms");
+        // The operator compares the two files for a key that is not checked.
+        printed(report, "Not checked: .*(super[.]users)").forEach(key -> settings.put(key, SUPER_USERS));
         east.cluster()
                 .brokers()
                 .forEach(broker -> broker.reconfigure(options -> settings.forEach(options::property))

@@ -6,6 +6,7 @@ import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.Printable;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
 public record BrokerDifference(
         String key, Change change, String property, String wanted, String present, List<Integer> brokers) {
     private static final int LONGEST_VALUE = 2_000;
+    private static final Set<String> BYPASS_ACLS = Set.of("allow.everyone.if.no.acl.found", "super.users");
 
     /** The action that resolves a difference. */
     public enum Change {
@@ -60,7 +62,10 @@ public record BrokerDifference(
                         + (present.isEmpty() ? "empty" : Printable.shortLine(present)) + "), and restart");
             case HIDDEN ->
                 advice("set " + name + " in server.properties of " + where
-                        + " as on the source (Kafka hides the value), and restart");
+                        + " as on the source (Kafka hides the value), and restart"
+                        + (BYPASS_ACLS.contains(key)
+                                ? "; safer: give the applications that rely on it their own ACLs, and dismiss the key"
+                                : ""));
             case LISTENER -> advice("add a listener with the security protocol " + value + " to " + where);
             case MECHANISM ->
                 advice("set " + name + "=" + value + " in server.properties of " + where

@@ -116,6 +116,13 @@ final class BrokerComparisonTest {
     }
 
     @Test
+    void aKeyThatBypassesAclsComesWithTheSaferRemedy() {
+        source.put(1, broker("allow.everyone.if.no.acl.found=" + HIDDEN));
+
+        assertThat(advice()).singleElement().asString().contains("their own ACLs");
+    }
+
+    @Test
     void keysAreDismissedOneByOne() {
         source.put(1, broker("super.users=" + HIDDEN, TIMEOUT + "=3600000"));
         dismissed.add("super.users");
