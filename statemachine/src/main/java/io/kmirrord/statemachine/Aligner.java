@@ -274,7 +274,7 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
                 ? on.measure(log, restart, "the source keeps much less than this copy, and begins behind it")
                 : on.cut(restart, log.leo(), "begins where the source does");
         return missed && !gaps.holds(end, start)
-                ? step.after(List.of(new Effect.ReportGap(core.effectId(), gaps.reached(end), start)))
+                ? step.after(List.of(new Effect.ReportGap(core.effectId(), gaps.afterDeleted(end), start)))
                 : step;
     }
 

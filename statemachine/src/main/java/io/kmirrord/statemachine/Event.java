@@ -249,8 +249,14 @@ public sealed interface Event {
      * Batches were appended, or the source had no new records.
      *
      * @param level the partition has caught up with the source
+     * @param gap that was confirmed from {@code leo} on; otherwise null
      */
-    record FetchProgressed(EffectId id, long leo, boolean level) implements Result {
+    record FetchProgressed(
+            EffectId id, long leo, boolean level, @Nullable TrailingGap gap) implements Result {
+        public FetchProgressed(EffectId id, long leo, boolean level) {
+            this(id, leo, level, null);
+        }
+
         @Override
         public <R> R accept(EventHandler<R> handler) {
             return handler.fetchProgressed(this);

@@ -164,6 +164,10 @@ public record Memory(
         return with(copy -> copy.gaps = gaps.with(from, to, offsetGaps));
     }
 
+    public Memory withTrailingGap(@Nullable TrailingGap gap) {
+        return with(copy -> copy.gaps = gaps.withTrailing(gap));
+    }
+
     public Memory withFailedRevision(int revision) {
         return with(copy -> copy.failedRevision = revision);
     }

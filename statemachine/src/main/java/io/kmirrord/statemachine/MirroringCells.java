@@ -7,6 +7,7 @@ import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Handles events in MIRRORING, while the partition fetches and appends. */
 record MirroringCells(PartitionState.Mirroring state, Now now) implements LedCells {
@@ -41,6 +42,13 @@ record MirroringCells(PartitionState.Mirroring state, Now now) implements LedCel
             PartitionState.Mirroring refuted =
                     state.with(core.withContinuity(memory.continuity().withoutProof()));
             return new MirroringCells(refuted, now).fetchProgressed(event).after(List.of(Entry.persist(refuted, now)));
+        }
+        TrailingGap known = memory.gaps().trailing();
+        // A recorded gap stays valid until the log end moves, also while a restarted replication confirms it again.
+        TrailingGap gap = event.gap() == null && known != null && known.from() == event.leo() ? known : event.gap();
+        if (!Objects.equals(gap, known)) {
+            PartitionState.Mirroring noted = state.with(core.withMemory(memory.withTrailingGap(gap)));
+            return new MirroringCells(noted, now).fetchProgressed(event).after(List.of(Entry.persist(noted, now)));
         }
         if (!event.level() || !core.settings().contactIsDue(memory, now.epochMs())) {
             return Step.move(state.with(core.withMemory(memory)), "progress: failures are forgotten");

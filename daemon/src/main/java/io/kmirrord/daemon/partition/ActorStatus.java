@@ -7,6 +7,7 @@ import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.TrailingGap;
 import io.kmirrord.statemachine.assessment.Loss;
 import io.kmirrord.statemachine.assessment.Quantity;
 import io.kmirrord.statemachine.assessment.SourceEnd;
@@ -113,8 +114,16 @@ public record ActorStatus(
 
     /** Returns the lag in offsets at the source's last response; -1 if it is unknown, or replication has ended permanently. */
     public long lag() {
-        Quantity lag = Loss.lag(source(sourceConfirmedMs), localEnd(), offsetGaps());
+        Quantity lag = lag(sourceConfirmedMs);
         return lag instanceof Quantity.Unknown || state.name() == StateName.STOPPED ? -1 : lag.lowerBound();
+    }
+
+    /** Returns the lag in offsets, as far as it is known at a time of the wall clock. */
+    public Quantity lag(long nowMs) {
+        TrailingGap gap = state instanceof PartitionState.Led led
+                ? led.core().memory().gaps().trailing()
+                : null;
+        return Loss.lag(source(nowMs), gap != null && gap.from() == localEnd() ? gap.to() : localEnd(), offsetGaps());
     }
 
     public OffsetGaps offsetGaps() {

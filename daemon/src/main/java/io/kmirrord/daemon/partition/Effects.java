@@ -6,6 +6,8 @@ import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.Event;
 import io.kmirrord.statemachine.FencePhase;
+import io.kmirrord.statemachine.PartitionState;
+import io.kmirrord.statemachine.TrailingGap;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.Optional;
@@ -125,6 +127,13 @@ final class Effects {
     /** See {@link SourceEffects#confirmAccess}. */
     CompletableFuture<?> confirmAccess(MirrorPartition partition) {
         return source.confirmAccess(partition);
+    }
+
+    /** See {@link TrailingGapProbe#confirms}. Sends no request for a topic that is not compacted. */
+    CompletableFuture<Boolean> endsIn(MirrorPartition partition, PartitionState state, TrailingGap gap) {
+        return state instanceof PartitionState.Led led && led.core().settings().compacted()
+                ? source.source(partition).thenCompose(mirror -> mirror.endsIn(partition, gap))
+                : CompletableFuture.completedFuture(false);
     }
 
     /** See {@link SourceEffects#confirmTopic}. */

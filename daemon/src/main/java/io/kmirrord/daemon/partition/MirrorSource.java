@@ -18,6 +18,7 @@ import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.SourcePosition;
+import io.kmirrord.statemachine.TrailingGap;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.view.FormerMirror;
@@ -46,6 +47,7 @@ final class MirrorSource {
     private final SourcePositions positions;
     private final SourcePolicy policy;
     private final SingleFetches fetches;
+    private final TrailingGapProbe gaps = new TrailingGapProbe(this);
     private final SharedRequests<String, SourceView> views = new SharedRequests<>();
 
     MirrorSource(WireClient client, SourceAdmin admin, SourcePositions positions, SourcePolicy policy) {
@@ -127,6 +129,16 @@ final class MirrorSource {
 
     /** The first batch that ends at or above an offset, empty if there is none. */
     CompletableFuture<Optional<BatchHeader>> batchAt(MirrorPartition partition, SourceTopic topic, long offset) {
+        return fetchAt(partition, topic, offset).thenApply(result -> first(result, offset));
+    }
+
+    /** See {@link TrailingGapProbe#confirms}. */
+    CompletableFuture<Boolean> endsIn(MirrorPartition partition, TrailingGap gap) {
+        return gaps.confirms(partition, gap);
+    }
+
+    /** Fetches one batch of one partition. The caller must close the response. */
+    CompletableFuture<FetchResult> fetchAt(MirrorPartition partition, SourceTopic topic, long offset) {
         SourceTopic.Partition atSource;
         try {
             atSource = SourceEffects.partition(topic, partition);
@@ -139,7 +151,7 @@ final class MirrorSource {
                 atSource.epoch(),
                 -1,
                 ONE_BATCH);
-        return fetches.fetch(atSource.leaderId(), position).thenApply(result -> first(result, offset));
+        return fetches.fetch(atSource.leaderId(), position);
     }
 
     private static Optional<BatchHeader> first(FetchResult result, long offset) {

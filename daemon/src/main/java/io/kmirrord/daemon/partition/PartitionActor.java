@@ -11,7 +11,6 @@ import io.kmirrord.daemon.replication.MirrorCopies;
 import io.kmirrord.daemon.replication.Progress;
 import io.kmirrord.daemon.replication.Tombstones;
 import io.kmirrord.daemon.shard.EventQueue;
-import io.kmirrord.daemon.source.PartitionFailures;
 import io.kmirrord.statemachine.Core;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
@@ -26,6 +25,7 @@ import io.kmirrord.statemachine.Settings;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Step;
 import io.kmirrord.statemachine.StoppingStep;
+import io.kmirrord.statemachine.TrailingGap;
 import io.kmirrord.statemachine.assessment.SourceEnd;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
@@ -118,7 +118,7 @@ final class PartitionActor {
         tombstones = new TombstoneGuard(queue, lag -> effects.tombstoneDeadline(partition, lag), nowMs);
         logStart = new LogStartWatch(effects.recordCounter(partition));
         state = new PartitionState.Unknown(partition.id());
-        line = new EffectQueue(queue, this::run, PartitionActor::failure, this::handle, partition, observer);
+        line = new EffectQueue(queue, this::run, EffectFailure::of, this::handle, partition, observer);
         reauthentication =
                 new Reauthentication(queue, () -> effects.confirmAccess(partition), this::apply, this::failAgain);
     }
@@ -260,6 +260,7 @@ final class PartitionActor {
     }
 
     private CompletableFuture<Optional<Event>> start(Effect.StartFetcher start) {
+        var gaps = new TrailingGapWatch(queue, nowMs, this::endsIn, this::tombstonesMayBeGone, this::checkTombstones);
         MirrorCopies all = copies;
         if (all == null) {
             // Called only to obtain the reason for its failure.
@@ -288,7 +289,7 @@ final class PartitionActor {
                             memory.continuity()),
                     allowance,
                     new Tombstones(this::tombstonesMayBeGone, this::checkTombstones),
-                    report -> reported(start, report));
+                    report -> reported(start, gaps.apply(report)));
             return Optional.empty();
         });
     }
@@ -303,6 +304,10 @@ final class PartitionActor {
             copyStopped = CompletableFuture.allOf(copyStopped, copies.stop(present));
         }
         return copyStopped;
+    }
+
+    private CompletableFuture<Boolean> endsIn(TrailingGap gap) {
+        return effects.endsIn(partition, state, gap);
     }
 
     private void reported(Effect.StartFetcher start, CopyReport report) {
@@ -327,7 +332,7 @@ final class PartitionActor {
                                             diverged.detail(),
                                             diverged.offset(),
                                             diverged.lastEpoch())
-                                    : new Event.EffectFailed(id, failure(problem))));
+                                    : new Event.EffectFailed(id, EffectFailure.of(problem))));
         } else if (report instanceof CopyReport.Gap gap) {
             passGap(start, gap, copyTurn, false);
         } else if (report instanceof CopyReport.Failed failed) {
@@ -374,12 +379,13 @@ final class PartitionActor {
         if (progressed.level()) {
             tombstones.reset();
         }
+
         boolean becameLevel = progressed.level() && !reportedLevel;
         long every = progressed.level() ? LEVEL_EVERY_MS : PROGRESS_EVERY_MS;
         if (becameLevel || now - reportedMs >= every) {
             reportedMs = now;
             reportedLevel = progressed.level();
-            handle(new Event.FetchProgressed(id, progressed.end(), progressed.level()));
+            handle(new Event.FetchProgressed(id, progressed.end(), progressed.level(), progressed.gap()));
         }
     }
 
@@ -400,21 +406,13 @@ final class PartitionActor {
             if (mine != copyTurn) {
                 return;
             }
-            Failure failure = expired == null ? failure(Objects.requireNonNull(problem)) : expired.orElse(null);
+            var failure = expired == null ? EffectFailure.of(Objects.requireNonNull(problem)) : expired.orElse(null);
             if (failure == null) {
                 CompletableFuture<?> unused = start(start);
             } else {
                 handle(new Event.EffectFailed(start.id(), failure));
             }
         });
-    }
-
-    private static Failure failure(Throwable problem) {
-        Failure failure = problem instanceof EffectFailure known ? known.failure() : PartitionFailures.of(problem);
-        if (failure.code() == FailureCode.UNEXPECTED) {
-            LOG.warn("an operation failed with an unexpected error; please report it", problem);
-        }
-        return failure;
     }
 
     /**

@@ -2,7 +2,9 @@
 package io.kmirrord.daemon.replication;
 
 import io.kmirrord.statemachine.Divergence;
+import io.kmirrord.statemachine.TrailingGap;
 import io.kmirrord.statemachine.decision.Failure;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A report from replication to the partition's state machine. All but {@link SourceAnswered}, {@link Progressed} and {@link EpochSeen} end
@@ -17,8 +19,13 @@ public sealed interface CopyReport {
      * Batches were appended, or the source reported no new records.
      *
      * @param level whether all of the source's records are on the destination or being appended
+     * @param gap that was confirmed from {@code end} on; otherwise null
      */
-    record Progressed(long end, boolean level) implements CopyReport {}
+    record Progressed(long end, boolean level, @Nullable TrailingGap gap) implements CopyReport {
+        public Progressed(long end, boolean level) {
+            this(end, level, null);
+        }
+    }
 
     /** The source's metadata shows a leader epoch; replication waits until the local epoch is above it. */
     record EpochSeen(int sourceLeaderEpoch) implements CopyReport {}

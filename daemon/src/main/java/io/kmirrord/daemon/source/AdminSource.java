@@ -9,6 +9,7 @@ import io.kmirrord.daemon.sync.acls.AdminAcls;
 import io.kmirrord.daemon.sync.acls.SourceAcls;
 import io.kmirrord.daemon.sync.configs.AdminConfigs;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
+import io.kmirrord.daemon.sync.configs.SourceValues;
 import io.kmirrord.daemon.sync.groups.AdminGroups;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.GroupType;
@@ -60,7 +61,7 @@ public final class AdminSource implements SourceAdmin {
     private final ClusterGroups shareGroups = new AdminGroups(GroupType.SHARE, this::made);
     private final SourceAcls acls;
     private final LongSupplier timeouts;
-    private final ClusterConfigs configs = new AdminConfigs(this::made);
+    private final ClusterConfigs configs = new SourceValues(new AdminConfigs(this::made));
     private final ClusterAccounts accounts;
     private final ExecutorService io = Executors.newSingleThreadExecutor(task -> Threads.daemon("kmirrord-io-1", task));
     /** Confined to the thread of {@link #io}. */

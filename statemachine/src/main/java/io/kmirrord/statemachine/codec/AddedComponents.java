@@ -81,6 +81,7 @@ final class AddedComponents {
             new Added(RecordValue.Salvage.class, "origin", SalvageOrigin.NONE),
             // Not stored if null.
             new Added(DrillEnd.class, "rewind", null),
+            new Added(Gaps.class, "trailing", null),
             new Added(Cuts.class, "stoppedEnd", 0),
             new Added(VerifyPass.class, "sourceOnly", 0),
             new Added(VerifyPass.class, "keysTo", 0),
@@ -124,13 +125,14 @@ final class AddedComponents {
             Type[] arguments = listOrMap.getActualTypeArguments();
             json.forEach(element -> supply(element, arguments[arguments.length - 1], mapper));
         } else if (type instanceof Class<?> record && json instanceof ObjectNode object && record.isRecord()) {
-            for (RecordComponent component : COMPONENTS.computeIfAbsent(record, Class::getRecordComponents)) {
-                supply(object.path(component.getName()), component.getGenericType(), mapper);
-            }
             for (Added added : BY_TYPE.getOrDefault(record, List.of())) {
                 if (!object.has(added.name())) {
                     object.set(added.name(), mapper.valueToTree(added.absent()));
                 }
+            }
+            // Also within the defaults, which lack the components that are not stored if null.
+            for (RecordComponent component : COMPONENTS.computeIfAbsent(record, Class::getRecordComponents)) {
+                supply(object.path(component.getName()), component.getGenericType(), mapper);
             }
             upgrade(object, record);
         }

@@ -112,6 +112,7 @@ record RecordRules(long writtenMs) {
             "Mirror.sourceClusterId",
             "MirrorTopic.rewind",
             "MirrorTopic.topicId",
+            "Gaps.trailing",
             "Memory.lastStop",
             "Memory.plannedCut",
             "Memory.sourceClusterId",

@@ -9,11 +9,13 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.cfg.MutableConfigOverride;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.kmirrord.statemachine.Rewind;
+import io.kmirrord.statemachine.TrailingGap;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -70,12 +72,15 @@ public final class StateCodec {
             .visibility(PropertyAccessor.IS_GETTER, JsonAutoDetect.Visibility.NONE)
             .visibility(PropertyAccessor.GETTER, JsonAutoDetect.Visibility.NONE)
             .visibility(PropertyAccessor.FIELD, JsonAutoDetect.Visibility.ANY)
-            // A desired state without a rewind keeps the bytes that earlier releases wrote.
-            .withConfigOverride(
-                    Rewind.class,
-                    type -> type.setIncludeAsProperty(JsonInclude.Value.construct(
-                            JsonInclude.Include.NON_NULL, JsonInclude.Include.USE_DEFAULTS)))
+            // A record without these components keeps the bytes that earlier releases wrote.
+            .withConfigOverride(Rewind.class, StateCodec::omitNull)
+            .withConfigOverride(TrailingGap.class, StateCodec::omitNull)
             .build();
+
+    private static void omitNull(MutableConfigOverride type) {
+        type.setIncludeAsProperty(
+                JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.USE_DEFAULTS));
+    }
 
     private static <T> Map<String, Class<? extends T>> byName(Class<T> sealed) {
         return records(sealed).collect(Collectors.toUnmodifiableMap(Class::getSimpleName, type -> type));

@@ -22,18 +22,27 @@ public record ConfigSettings(
     /** The config of a topic whose records may be in remote storage. */
     public static final String REMOTE_STORAGE = "remote.storage.enable";
 
-    /** Configs that are never synced: those of the source cluster, and those that Kafka 4 removed. */
+    /** Configs that are never synced: those of the source cluster, those that Kafka 4 removed, and Redpanda's own. */
     private static final Set<String> NEVER = Set.of(
+            "flush.bytes",
             "follower.replication.throttled.replicas",
             "leader.replication.throttled.replicas",
             "message.downconversion.enable",
             "message.format.version",
             "message.timestamp.difference.max.ms",
             "min.insync.replicas",
-            "unclean.leader.election.enable");
+            "unclean.leader.election.enable",
+            "write.caching");
 
     /** Prefixes of the configs of other vendors, of mirroring itself, and of tiered storage. */
-    private static final List<String> NEVER_PREFIXES = List.of("confluent.", "local.retention.", "mirror.", "remote.");
+    private static final List<String> NEVER_PREFIXES = List.of(
+            "confluent.",
+            "initial.retention.local.",
+            "local.retention.",
+            "mirror.",
+            "redpanda.",
+            "remote.",
+            "retention.local.");
 
     /** Reactions to a config of the source that reduces the mirror topic's retention. */
     public enum OnShrink {

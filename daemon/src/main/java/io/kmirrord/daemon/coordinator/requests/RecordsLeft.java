@@ -107,15 +107,17 @@ record RecordsLeft(
         return desired != null && desired.state() == Desired.STOPPED && desired.atMs() != stoppedMs;
     }
 
-    /** Returns the source's high watermarks in those of the topics that belong to the mirror. */
+    /** Returns the end offsets of the source's batches in those of the topics that belong to the mirror. */
     Map<TopicPartition, Long> ends(Collection<String> names) {
         Map<TopicPartition, Long> ends = new HashMap<>();
         for (String name : names) {
             List<SourceSurvey.Partition> partitions =
                     own.containsKey(name) ? topic(name).partitions() : List.of();
             for (int number = 0; number < partitions.size(); number++) {
+                TopicPartition partition = new TopicPartition(name, number);
                 ends.put(
-                        new TopicPartition(name, number), partitions.get(number).highWatermark());
+                        partition,
+                        gaps(partition).batchesEnd(partitions.get(number).highWatermark()));
             }
         }
         return ends;

@@ -9,7 +9,6 @@ import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.assessment.Loss;
 import io.kmirrord.statemachine.assessment.Quantity;
 import io.kmirrord.statemachine.assessment.SourceEnd;
 import io.kmirrord.statetopic.Activity;
@@ -150,7 +149,7 @@ public final class Reporter {
         for (ActorStatus status : all) {
             bytes += status.appendedBytes();
             if (status.state().name() != StateName.STOPPED) {
-                lags.add(Loss.lag(status.source(nowMs), status.localEnd(), status.offsetGaps()));
+                lags.add(status.lag(nowMs));
             }
             states.merge(status.state().name(), 1, Integer::sum);
         }

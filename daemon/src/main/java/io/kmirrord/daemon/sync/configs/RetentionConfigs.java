@@ -36,7 +36,8 @@ public final class RetentionConfigs {
         for (String key : KEYS) {
             String value = source.inherited().getOrDefault(key, "");
             String here = defaults.getOrDefault(key, "");
-            if (!value.isEmpty()
+            // An empty policy means no cleanup; any other empty value is one that the cluster does not report.
+            if ((!value.isEmpty() || (key.equals(ConfigValues.CLEANUP) && source.knows(key) && !here.isEmpty()))
                     && !source.own().containsKey(key)
                     && settings.takes(key)
                     && !settings.overrides().containsKey(key)

@@ -15,6 +15,7 @@ import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,9 +49,6 @@ public final class ConfigComparison {
         SortedSet<String> keys = new TreeSet<>(there.keySet());
         keys.addAll(own.keySet());
         keys.removeIf(key -> ConfigValues.same(there.get(key), own.get(key)));
-        if (keys.isEmpty()) {
-            return List.of();
-        }
         ConfigPlan plan = ConfigPlan.of(now);
         // A config that was set to the source's default has the same value on both sides.
         keys.removeIf(key -> !there.containsKey(key)
@@ -59,6 +57,20 @@ public final class ConfigComparison {
                         || ConfigValues.same(now.source().effective(key), own.get(key)))
                 && !plan.change().removed().contains(key)
                 && ConfigValues.same(plan.memory().set().get(key), own.get(key)));
+        // A default of the source that the sync has not set yet, or that the destination rejects.
+        Map<String, String> shown = new HashMap<>(there);
+        plan.change().set().forEach((key, value) -> {
+            if (!own.containsKey(key)
+                    && !now.settings().overrides().containsKey(key)
+                    && (TimestampConfigs.KEYS.contains(key)
+                            || ConfigValues.same(now.source().effective(key), value))) {
+                keys.add(key);
+                shown.putIfAbsent(key, value);
+            }
+        });
+        if (keys.isEmpty()) {
+            return List.of();
+        }
         List<Difference> found = new ArrayList<>();
         List<ExpectedConfigs.Harm> harms = ExpectedConfigs.of(
                         now.source(), now.here(), now.settings(), plan.memory().origins())
@@ -72,7 +84,7 @@ public final class ConfigComparison {
                     break;
                 }
             }
-            found.add(Difference.of(Subject.CONFIGS, name, there.get(key), own.get(key), note.text(), note.intended()));
+            found.add(Difference.of(Subject.CONFIGS, name, shown.get(key), own.get(key), note.text(), note.intended()));
         }
         return found;
     }

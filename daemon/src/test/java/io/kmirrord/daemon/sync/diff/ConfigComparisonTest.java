@@ -13,6 +13,7 @@ import io.kmirrord.statemachine.settings.ConfigSettings;
 import io.kmirrord.statemachine.settings.ConfigSettings.OnShrink;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SettingsException;
+import io.kmirrord.statemachine.view.ConfigOrigins;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecordValue.ConfigSync;
 import java.util.ArrayList;
@@ -154,5 +155,28 @@ final class ConfigComparisonTest {
                 0);
         assertThat(ConfigPlan.of(now).change().isEmpty()).isTrue();
         assertThat(ConfigComparison.of(now, true, Map.of())).isEmpty();
+    }
+
+    @Test
+    void aDefaultOfTheSourceThatTheDestinationRejectsIsADifference() {
+        Map<String, String> defaults = new HashMap<>(FakeConfigs.INHERITED);
+        defaults.put("retention.ms", "infinite");
+        ConfigSituation situation = new ConfigSituation(
+                "a",
+                new TopicConfigs(Map.of(), defaults),
+                new TopicConfigs(Map.of(), FakeConfigs.INHERITED),
+                new ConfigSettings(Map.of(), Set.of(), 30_000, OnShrink.DELAY, DAY),
+                false,
+                new ConfigSync(1, Map.of(), Map.of(), false, 1, new ConfigOrigins(true, Map.of(), null)),
+                false,
+                Map.of(),
+                DAY);
+        assertThat(ConfigComparison.of(situation, true, Map.of("a retention.ms", "INVALID_VALUE: not a number")))
+                .singleElement()
+                .satisfies(found -> {
+                    assertThat(found.name()).isEqualTo("a retention.ms");
+                    assertThat(found.note()).startsWith("INVALID_VALUE");
+                    assertThat(found.intended()).isFalse();
+                });
     }
 }
