@@ -34,6 +34,7 @@ final class MirrorctlTest {
         "diff.txt, diff --help",
         "verify.txt, verify --help",
         "config.txt, config --help",
+        "setup.txt, setup --help",
         "apply.txt, apply --help",
         "export.txt, export --help",
         "migrate-mm2.txt, migrate-mm2 --help",

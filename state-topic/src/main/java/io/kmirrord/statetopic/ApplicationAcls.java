@@ -21,6 +21,9 @@ import org.apache.kafka.common.resource.ResourceType;
  * on one of the mirror's topics. Pure.
  */
 public record ApplicationAcls(String stateTopic, String progressTopic) {
+    /** Characters of all rules, well below the limits of a setting and an outcome. */
+    public static final int LONGEST_RULES = 50_000;
+
     private static final String ANY = "*";
     private static final String EVERYONE = "User:*";
 

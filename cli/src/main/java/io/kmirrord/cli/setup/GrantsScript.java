@@ -34,7 +34,10 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
             tool() {
                 program=$(command -v "$1.sh" || command -v "$1") || stop "$1.sh is not on the PATH"
                 shift
-                "$program" --bootstrap-server %2$s --command-config "$admin" "$@"
+                # They print some errors on stdout.
+                output=$("$program" --bootstrap-server %2$s --command-config "$admin" "$@") ||
+                    stop "$output" "$program failed. Resolve the cause, and repeat this script."
+                printf '%%s\\n' "$output"
             }
 
             stop() {

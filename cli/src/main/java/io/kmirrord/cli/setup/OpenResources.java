@@ -50,6 +50,9 @@ record OpenResources(Map<Resource, String> closed, List<Resource> own) {
 
     /** Returns Kafka's text for a pattern whose ACL closes all of a resource. */
     Optional<String> closedBy(Resource resource) {
+        if (closed.containsKey(resource)) {
+            return Optional.of(closed.get(resource));
+        }
         return closed.entrySet().stream()
                 .filter(entry -> entry.getKey().covers(resource))
                 .map(Map.Entry::getValue)

@@ -14,11 +14,14 @@ import io.kmirrord.statetopic.ApplicationAcls;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.resource.ResourcePattern;
 
 /**
  * Two clusters with the mirror and the accounts that connect them. Immutable.
@@ -54,6 +57,7 @@ record Site(SetupOptions options, ClusterFacts destination, ClusterFacts source,
         }
         String rules = new Site(chosen, destination, source, accounts).applicationRules();
         if (!rules.isEmpty()
+                && rules.length() <= ApplicationAcls.LONGEST_RULES
                 && destination.acls().isPresent()
                 && !destination.mayAllowEveryone()
                 && !chosen.settings().containsKey(ACL_RULES)
@@ -71,29 +75,33 @@ record Site(SetupOptions options, ClusterFacts destination, ClusterFacts source,
     }
 
     /** Returns the rules that sync the present ACLs of the mirror's applications; empty if there are none. */
-    String applicationRules() {
+    private String applicationRules() {
         Set<AclBinding> acls = source.acls().orElse(Set.of());
         ApplicationAcls selection = new ApplicationAcls(destination.stateTopic(), destination.progressTopic());
         Set<String> own = accounts(source).stream().map(Account::principal).collect(Collectors.toSet());
-        List<String> mirrored =
-                source.topics().stream().filter(options.topics()::matches).toList();
-        List<AclBinding> syncable =
-                selection.among(acls, pattern -> isMirrored(OpenResources.resource(pattern), mirrored), own).stream()
+        NavigableSet<String> existing = source.topics().stream()
+                .filter(options.topics()::matches)
+                .collect(Collectors.toCollection(TreeSet::new));
+        // Includes the topics that do not exist yet, unless the pattern is too complex to tell.
+        List<Resource> selected = options.topics().texts().stream()
+                .map(pattern -> Coverage.of(Resource.Type.TOPIC, pattern))
+                .filter(Coverage::exact)
+                .flatMap(coverage -> coverage.resources().stream())
+                .toList();
+        Predicate<ResourcePattern> mirrored = pattern -> OpenResources.resource(pattern)
+                .filter(acl -> coversAny(acl, existing)
+                        || selected.stream().anyMatch(topics -> topics.covers(acl) || acl.covers(topics)))
+                .isPresent();
+        return ApplicationAcls.rules(
+                selection.among(acls, mirrored, own).stream()
                         .filter(selection::isSyncable)
-                        .toList();
-        return ApplicationAcls.rules(syncable, acls);
+                        .toList(),
+                acls);
     }
 
-    /** Includes an ACL for topics that do not exist yet, unless the pattern is too complex to tell. */
-    private boolean isMirrored(Optional<Resource> resource, List<String> topics) {
-        return resource.filter(acl ->
-                        topics.stream().anyMatch(topic -> acl.covers(Resource.literal(Resource.Type.TOPIC, topic)))
-                                || options.topics().texts().stream()
-                                        .map(pattern -> Coverage.of(Resource.Type.TOPIC, pattern))
-                                        .filter(Coverage::exact)
-                                        .flatMap(coverage -> coverage.resources().stream())
-                                        .anyMatch(covered -> covered.covers(acl) || acl.covers(covered)))
-                .isPresent();
+    private static boolean coversAny(Resource acl, NavigableSet<String> topics) {
+        String first = topics.ceiling(acl.isWildcard() ? "" : acl.name());
+        return first != null && acl.covers(Resource.literal(Resource.Type.TOPIC, first));
     }
 
     List<ClusterFacts> clusters() {

@@ -16,6 +16,7 @@ import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -38,6 +39,7 @@ final class SetupTest {
     private static final String TOOL = """
             #!/bin/sh
             case "$*" in
+            *denied*) echo "ClusterAuthorizationException"; exit 1 ;;
             *--describe*|*--list*) cat "$(dirname "$0")/response" ;;
             *) printf '<%s>' "$@" >>"$(dirname "$0")/calls"; echo >>"$(dirname "$0")/calls" ;;
             esac
@@ -200,6 +202,34 @@ final class SetupTest {
                         .changes())
                 .contains("<--entity-name><mirror-operator>")
                 .doesNotContain("<--entity-name><mirror>");
+    }
+
+    @Test
+    void aFailedToolStopsTheScriptWithItsMessage() throws Exception {
+        topics = List.of("denied");
+        setup();
+        ScriptRun run = grants("east", "");
+        assertThat(run.exitCode()).isEqualTo(3);
+        assertThat(run.output())
+                .contains("ClusterAuthorizationException", "repeat this script")
+                .doesNotContain("in place");
+    }
+
+    @Test
+    void theVersionsAreThoseOfTheBridge() throws IOException {
+        int tested = 0;
+        try (DirectoryStream<Path> lines = Files.newDirectoryStream(Path.of("..", "storage-bridge"), "line-*")) {
+            for (Path line : lines) {
+                String versions = matches(
+                                "<line.metadata.versions>4.0-IV0(.*)<", Files.readString(line.resolve("pom.xml")))
+                        .get(0);
+                tested = Math.max(tested, matches("(IV)", versions).size());
+            }
+        }
+        int newest = 22 + tested;
+        assertThat(new KafkaVersions(newest, Map.of(1, newest)).obstacle()).isEmpty();
+        assertThat(new KafkaVersions(newest + 1, Map.of(1, newest + 1)).obstacle())
+                .isPresent();
     }
 
     @Test

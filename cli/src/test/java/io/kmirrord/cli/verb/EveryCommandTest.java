@@ -121,8 +121,8 @@ final class EveryCommandTest {
     @Test
     void allCommandsAreCovered() {
         var root = Verbs.addTo(new CommandLine(CommandLine.Model.CommandSpec.create()));
-        // serve does not end; AdminApiTest covers its responses.
-        assertThat(Stream.concat(LINES.stream().map(EveryCommandTest::verb), Stream.of("serve")))
+        // serve does not end; AdminApiTest covers its responses. setup uses no state topic; SetupTest covers it.
+        assertThat(Stream.concat(LINES.stream().map(EveryCommandTest::verb), Stream.of("serve", "setup")))
                 .containsExactlyInAnyOrderElementsOf(leaves(root, ""));
     }
 

@@ -34,8 +34,6 @@ import org.apache.kafka.common.resource.ResourcePattern;
  * principal with an ACL on one of the mirror's topics. Blocks.
  */
 record AclRules(Reads reads) {
-    /** Characters of all rules, well below the limits of a setting and an outcome. */
-    private static final int LONGEST_RULES = 50_000;
 
     ReadinessItem acls() {
         Optional<Set<AclBinding>> source = reads.acls(Place.SOURCE);
@@ -112,7 +110,7 @@ record AclRules(Reads reads) {
                 .toList();
         String rules = ApplicationAcls.rules(unsynced, reads.acls(Place.SOURCE).orElse(Set.of()));
         String included = reads.facts.config().getOrDefault("acls.include", "");
-        if (!unsynced.isEmpty() && rules.length() + included.length() > LONGEST_RULES) {
+        if (!unsynced.isEmpty() && rules.length() + included.length() > ApplicationAcls.LONGEST_RULES) {
             return item(Risk.ACLS_TOO_MANY, missing, topics, narrow::isBroad).resolvedBy(List.of(), repair);
         }
         List<Step> steps = new ArrayList<>();
