@@ -2,6 +2,7 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.cluster.Destinations;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.OutputFormat;
 import io.kmirrord.cli.io.VersionProvider;
@@ -35,6 +36,9 @@ abstract class ClusterVerb implements Callable<Integer> {
     /** Set when the command starts to run. */
     private ClusterOptions options = new ClusterOptions();
 
+    /** Set at the first connection, because some commands know their mirror only then. */
+    private Optional<WrongCluster> wrongCluster = Optional.empty();
+
     @Override
     public final Integer call() {
         options = resolve(after.or(Program.of(spec).options()));
@@ -42,7 +46,8 @@ abstract class ClusterVerb implements Callable<Integer> {
             return run();
         } catch (CliException e) {
             List<String> topics = new CommandArguments(this, Optional.empty(), Optional.empty()).list(Field.TOPICS);
-            throw options().naming(e.selecting(topics), context().environment());
+            CliException failure = wrongCluster.map(watch -> watch.addTo(e)).orElse(e);
+            throw options().naming(failure.selecting(topics), context().environment());
         }
     }
 
@@ -97,12 +102,25 @@ abstract class ClusterVerb implements Callable<Integer> {
         return "";
     }
 
+    /** Returns the mirror that the operator named, also for a command that can do without one. */
+    Optional<String> namedMirror() {
+        return Optional.of(mirror());
+    }
+
     final Invocation invocation() {
+        Invocation direct = invocation(context().destinations());
+        if (wrongCluster.isEmpty()) {
+            wrongCluster = MirrorSearch.of(direct, spec, namedMirror()).map(search -> new WrongCluster(direct, search));
+        }
+        return wrongCluster.map(this::invocation).orElse(direct);
+    }
+
+    private Invocation invocation(Destinations destinations) {
         Context context = context();
         return new Invocation(
                 mirror(),
                 new ConfiguredEndpoint(options, context.environment()),
-                context.destinations(),
+                destinations,
                 context.clock(),
                 context::stamp,
                 this::note,

@@ -46,10 +46,6 @@ abstract class RequestVerb<R extends Request<?>> extends ClusterVerb {
     /** Carries out the request and prints its result. Returns the exit code. */
     abstract int run(R request, LazyState state);
 
-    Optional<String> namedMirror() {
-        return Optional.of(mirror());
-    }
-
     Arguments arguments() {
         return new CommandArguments(this, namedMirror(), Optional.empty());
     }

@@ -58,6 +58,7 @@ public final class FakeCluster {
 
     public Runnable beforeListingGroups = () -> {};
     public Runnable beforeListingBrokers = () -> {};
+    public Runnable beforeNamingCluster = () -> {};
 
     /** Runs where a command would wait for the next heartbeat of a real cluster. */
     public Runnable insteadOfAwaitingHeartbeats = () -> {};
@@ -201,6 +202,9 @@ public final class FakeCluster {
 
         @Override
         public Destination openReadable(StateTopicConfig config, Clock clock) {
+            if (others.containsValue(at(config))) {
+                return at(config).new Opener().openReadable(config, clock);
+            }
             reach();
             opened = config;
             return new Destination(state, state, new FakeProgress(progress, earlier), new Topics(), config, clock);
@@ -309,6 +313,7 @@ public final class FakeCluster {
 
         @Override
         public String clusterId() {
+            beforeNamingCluster.run();
             return state.clusterId();
         }
 

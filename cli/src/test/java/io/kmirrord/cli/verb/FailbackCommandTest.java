@@ -438,7 +438,8 @@ final class FailbackCommandTest extends FailedOverClusters {
                 .contains("its source has the cluster id west-id, but west has rebuilt-id");
         assertThat(rejected(ExitCode.USAGE, "--bootstrap-server e:9092 failback west"))
                 .contains("--cluster is missing");
-        assertThat(rejected(ExitCode.USAGE, "--cluster west failback west")).contains("--peer is missing");
+        assertThat(rejected(ExitCode.USAGE, "--cluster west failback west"))
+                .contains("`mirrorctl --cluster east failback west`");
         assertThat(rejected(ExitCode.USAGE, "--bootstrap-server e:9092 plan failback west --peer west"))
                 .contains("--peer requires --cluster");
         assertThat(rejected(ExitCode.USAGE, "--cluster east plan failback west --overwrite-local"))

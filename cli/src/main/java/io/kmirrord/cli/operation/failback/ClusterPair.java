@@ -81,13 +81,13 @@ public final class ClusterPair implements AutoCloseable {
     }
 
     private String profile() {
-        return here.mirrors().stream()
+        MirrorSnapshot mirror = here.mirrors().stream()
                 .filter(one -> one.mirror().equals(call.mirror()))
-                .flatMap(one -> Stream.ofNullable(one.definition().config().get(SourceSettings.PROFILE)))
                 .findFirst()
+                .orElseThrow(() -> CliError.NO_PEER.with(call.mirror(), here.name() + " has no such mirror"));
+        return Optional.ofNullable(mirror.definition().config().get(SourceSettings.PROFILE))
                 .orElseThrow(() -> CliError.NO_PEER.with(
-                        call.mirror(),
-                        "--peer is missing, and " + here.name() + " has no such mirror with a source profile"));
+                        call.mirror(), "--peer is missing, and the mirror has no source profile"));
     }
 
     public PairedCluster of(Side side) {
