@@ -2,7 +2,6 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.cluster.Destination;
-import io.kmirrord.statetopic.permission.Authorizer;
 import io.kmirrord.cli.cluster.Destinations;
 import io.kmirrord.cli.cluster.TopicLookup;
 import io.kmirrord.cli.io.CliError;
@@ -11,6 +10,7 @@ import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.Peers;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.kafka.Threads;
+import io.kmirrord.statetopic.permission.Authorizer;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.EnumSet;
