@@ -225,6 +225,7 @@ public record FailbackPlan(
         return report.with(notes(), roles())
                 .with(replay(), older.details())
                 .withPartitions(results)
+                .named(mirror)
                 .withNext(next());
     }
 
@@ -269,6 +270,7 @@ public record FailbackPlan(
         ChangeReport report = new ChangeReport(
                         "failback", reverse.name(), ChangeReport.Phase.DRY_RUN, steps(), List.of(), notes, details())
                 .abridging(leftOut, "such topic")
+                .named(mirror)
                 .withNext(next());
         Map<String, String> summary = tails(SUMMARY_PARTITIONS);
         ChangeReport summarized = report.folding(

@@ -96,7 +96,7 @@ public record Change(
                 call.clock(),
                 options.timeout(),
                 awaitsLeaders,
-                call.progress(name + " " + mirror + ": "),
+                call.progress(call.prefix(name, mirror)),
                 goesOn);
     }
 
@@ -182,7 +182,7 @@ public record Change(
         try {
             record(destination, plan, report, details);
         } catch (CliException e) {
-            call.note(name + " " + mirror + ": failed to record this result in the history: " + e.getMessage());
+            call.note(call.prefix(name, mirror) + "failed to record this result in the history: " + e.getMessage());
         }
         return report;
     }

@@ -78,6 +78,11 @@ public record Invocation(
         notes.accept(line);
     }
 
+    /** Returns the start of a note about a step on a mirror. It names the operator's mirror, also for a step on its reverse mirror. */
+    public String prefix(String verb, String stepMirror) {
+        return verb + " " + (mirror.isEmpty() ? stepMirror : mirror) + ": ";
+    }
+
     public void noteProgress(String line) {
         if (!quiet) {
             note(line);

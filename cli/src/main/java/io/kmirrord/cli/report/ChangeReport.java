@@ -186,12 +186,13 @@ public record ChangeReport(
 
     /** Returns a copy for a move that makes topics writable, with the step that follows its success. */
     public ChangeReport opening(String next) {
-        return withLayout(new Layout(layout.lost(), next, layout.remedy(), true, layout.folded()));
+        return withLayout(new Layout(layout.lost(), next, layout.remedy(), true, layout.folded(), layout.named()));
     }
 
     /** Returns a copy for another move, with the step that follows its success. */
     public ChangeReport withNext(String next) {
-        return withLayout(new Layout(layout.lost(), next, layout.remedy(), layout.opened(), layout.folded()));
+        return withLayout(
+                new Layout(layout.lost(), next, layout.remedy(), layout.opened(), layout.folded(), layout.named()));
     }
 
     /** Returns a copy with a next step that applies to any result. Documents have it among the notes. */
@@ -202,13 +203,21 @@ public record ChangeReport(
 
     /** Returns a copy with a next step that replaces one of the notes in the text. */
     public ChangeReport withRemedy(String remedy, String note) {
-        return withLayout(new Layout(layout.lost(), layout.next(), remedy, layout.opened(), layout.folded())
-                .folding(List.of(note), ""));
+        return withLayout(
+                new Layout(layout.lost(), layout.next(), remedy, layout.opened(), layout.folded(), layout.named())
+                        .folding(List.of(note), ""));
+    }
+
+    /** Returns a copy whose text starts with the mirror that the operator named, although it is about the reverse mirror. */
+    public ChangeReport named(String name) {
+        return withLayout(
+                new Layout(layout.lost(), layout.next(), layout.remedy(), layout.opened(), layout.folded(), name));
     }
 
     /** Returns a copy with a clause that states the loss in the text. */
     public ChangeReport withLost(String lost) {
-        return withLayout(new Layout(lost, layout.next(), layout.remedy(), layout.opened(), layout.folded()));
+        return withLayout(
+                new Layout(lost, layout.next(), layout.remedy(), layout.opened(), layout.folded(), layout.named()));
     }
 
     /** Returns a copy with notes and keys of details that one line replaces in a summary; an empty one if the text already says it. */
@@ -241,8 +250,17 @@ public record ChangeReport(
         return phase == Phase.OUT_OF_TIME ? ExitCode.TIMEOUT : ExitCode.PARTIAL;
     }
 
+    /** Returns the result in one line, as the mirror's history stores it. */
     public String summary() {
-        var text = verb + " " + mirror + ": ";
+        return summary(mirror);
+    }
+
+    String headline() {
+        return summary(layout.named().isEmpty() ? mirror : layout.named());
+    }
+
+    private String summary(String name) {
+        var text = verb + " " + name + ": ";
         if (shortfalls.containsKey(Shortfall.NOT_CONSISTENT)) {
             return text + "the result is not transactionally consistent";
         }

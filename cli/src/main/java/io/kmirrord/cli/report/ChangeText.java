@@ -36,7 +36,7 @@ record ChangeText(ChangeReport report, boolean all) {
                         && unavailable.contains(one.topic())))
                 .toList();
         Set<String> listed = open.stream().map(ChangeText::name).collect(Collectors.toSet());
-        Screen screen = new Screen(report.summary(), all);
+        Screen screen = new Screen(report.headline(), all);
         screen.head(table(all ? report.missing() : open));
         screen.causes(
                 rows.stream()

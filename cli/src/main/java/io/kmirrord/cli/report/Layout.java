@@ -13,13 +13,14 @@ import java.util.Map;
  * @param remedy replaces {@code next} unless it is empty
  * @param opened whether the command makes topics writable
  * @param folded notes and keys of details that only {@code --all} prints, each with the line that replaces it, or an empty one
+ * @param named the mirror that the operator named, if the report is about its reverse mirror; otherwise empty
  */
-record Layout(String lost, String next, String remedy, boolean opened, Map<String, String> folded) {
-    static final Layout PLAIN = new Layout("", "", "", false, Map.of());
+record Layout(String lost, String next, String remedy, boolean opened, Map<String, String> folded, String named) {
+    static final Layout PLAIN = new Layout("", "", "", false, Map.of(), "");
 
     Layout folding(Collection<String> entries, String replacement) {
         Map<String, String> more = new HashMap<>(folded);
         entries.forEach(entry -> more.put(entry, replacement));
-        return new Layout(lost, next, remedy, opened, more);
+        return new Layout(lost, next, remedy, opened, more, named);
     }
 }

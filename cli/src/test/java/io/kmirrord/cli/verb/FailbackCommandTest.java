@@ -46,7 +46,12 @@ final class FailbackCommandTest extends FailedOverClusters {
     void theReverseMirrorGetsThePatternsAndTheSettingsThatDoNotDescribeACluster() {
         Run run = run(ExitCode.OK, "--cluster east failback west --confirm-loss 12");
 
-        assertThat(run.out()).contains("failback east: 1 partition is done", "pass --cluster west");
+        assertThat(run.out()).contains("failback west: 1 partition is done", "pass --cluster west");
+        assertThat(run.out() + run.err()).doesNotContain("failback east:");
+        // A replay of any release identifies a failback by this text.
+        assertThat(written(west, RecordValue.Outcome.class))
+                .extracting(RecordValue.Outcome::message)
+                .contains("failback east: 1 partition is done");
         assertThat(east.state.written()).isEmpty();
         assertThat(created(west))
                 .singleElement()

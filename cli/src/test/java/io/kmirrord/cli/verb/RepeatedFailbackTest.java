@@ -37,7 +37,7 @@ final class RepeatedFailbackTest extends FailedOverClusters {
     @Test
     void theTopicsThatTheEarlierRunStartedAreItsResult() {
         rejectStart(true);
-        assertThat(run(ExitCode.OK, FAILBACK).out()).contains("failback east: 1 partition is done");
+        assertThat(run(ExitCode.OK, FAILBACK).out()).contains("failback west: 1 partition is done");
     }
 
     @Test
