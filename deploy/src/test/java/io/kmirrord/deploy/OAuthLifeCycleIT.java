@@ -147,16 +147,9 @@ final class OAuthLifeCycleIT {
         awaitLog(westDaemon, OPEN);
 
         archives.succeed("east rpo set west --max 60s --yes");
-        write(west, "under the limit");
-        interruptTheTokenEndpoint(eastDaemon);
-        // Every session that `rpo set` saw has ended, and more than the limit has passed.
-        write(west, "after the outage");
-        awaitRecords(east);
-
         try (FaultLink bootstrap = FaultLink.open(west.address());
                 KafkaProducer<String, String> app = producer(bootstrap.address().getPort())) {
-            write(app, "before the switchover");
-            eventually(SOON, () -> archives.succeed("east plan switchover west"));
+            write(app, "under the limit");
             bootstrap.target(east.address());
             archives.succeed("east switchover west --move-principal User:app --yes --timeout 3m");
             write(app, "moved without a restart");
@@ -170,11 +163,20 @@ final class OAuthLifeCycleIT {
         write(west, "after the failover");
 
         east.cluster.startAll();
-        awaitLog(east.startDaemon(), OPEN);
+        eastDaemon = east.startDaemon();
+        awaitLog(eastDaemon, OPEN);
         archives.succeed("west failback east --active west --yes --timeout 3m");
         write(west, "after the failback");
         awaitRecords(east);
         archives.succeed("east verify west --timeout 3m");
+
+        archives.succeed("east rpo set west --max 60s --yes");
+        interruptTheTokenEndpoint(eastDaemon);
+        // Every session that `rpo set` saw has ended, and more than the limit has passed.
+        write(west, "after the outage");
+        awaitRecords(east);
+        // The plan needs the clients and writers of both daemons.
+        eventually(Duration.ofMinutes(1), () -> archives.succeed("east plan switchover west"));
         assertThat(Files.readString(eastDaemon.logFile()))
                 .as("the outage is not blamed on the credentials")
                 .contains("the token has expired")

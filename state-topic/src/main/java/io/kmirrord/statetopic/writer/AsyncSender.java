@@ -9,8 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.InterruptException;
 
 /**
@@ -18,13 +20,15 @@ import org.apache.kafka.common.errors.InterruptException;
  * those of a partition without a leader wait for it.
  */
 final class AsyncSender implements AutoCloseable {
-    private final Producer<byte[], byte[]> producer;
+    private final Supplier<Producer<byte[], byte[]>> factory;
     private final StateTopicConfig config;
     private final AtomicInteger underWay = new AtomicInteger();
+    private Producer<byte[], byte[]> producer;
+    private boolean unauthenticated;
 
-    /** Takes ownership of the producer. */
-    AsyncSender(Producer<byte[], byte[]> producer, StateTopicConfig config) {
-        this.producer = producer;
+    AsyncSender(Supplier<Producer<byte[], byte[]>> factory, StateTopicConfig config) {
+        this.factory = factory;
+        this.producer = factory.get();
         this.config = config;
     }
 
@@ -35,10 +39,19 @@ final class AsyncSender implements AutoCloseable {
     /** Returns HandedOver, or Again while no broker responds at all. */
     Attempt send(List<PendingWrite> writes) {
         try {
+            if (unauthenticated && isIdle()) {
+                // A producer that failed to authenticate while it requested its id never requests one again. Its
+                // records would wait indefinitely.
+                Producer<byte[], byte[]> next = factory.get();
+                close();
+                producer = next;
+                unauthenticated = false;
+            }
             producer.partitionsFor(config.stateTopic());
         } catch (InterruptException e) {
             throw e;
         } catch (RuntimeException e) {
+            unauthenticated |= e instanceof AuthenticationException;
             return WriteError.of(e, config);
         }
         writes.forEach(this::send);

@@ -117,7 +117,7 @@ final class DaemonDelivery implements Delivery {
         AsyncSender current = sender;
         if (current == null) {
             LOG.warn("Transactions cannot be committed; writing to topic {} without transactions", config.stateTopic());
-            current = new AsyncSender(factory.get(), config);
+            current = new AsyncSender(factory, config);
             sender = current;
         }
         if (giveUp) {

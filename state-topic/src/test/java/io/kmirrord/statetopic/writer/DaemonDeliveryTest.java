@@ -23,6 +23,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.InvalidPidMappingException;
 import org.apache.kafka.common.errors.ProducerFencedException;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
@@ -34,7 +35,7 @@ final class DaemonDeliveryTest {
     private static final String TOPIC = "__mirror_state";
 
     private final Deque<MockProducer<byte[], byte[]>> transactional = new ArrayDeque<>();
-    private final MockProducer<byte[], byte[]> plain = producer(false);
+    private MockProducer<byte[], byte[]> plain = producer(false);
     private boolean takenOver;
     private Ownership.Identity identity = new Ownership.Identity(17, 0);
     private int lookups;
@@ -308,5 +309,20 @@ final class DaemonDeliveryTest {
         assertThat(delivery.attempt(List.of(write(5, "b")))).isInstanceOf(Attempt.HandedOver.class);
         assertThat(aborted).containsExactly(new TopicPartition(TOPIC, 5));
         assertThat(lookups).isLessThan(20);
+    }
+
+    @Test
+    void aProducerThatCouldNotAuthenticateIsReplaced() {
+        loseCoordinator();
+        MockProducer<byte[], byte[]> withoutId = plain;
+        withoutId.partitionsForException = new SaslAuthenticationException("token expired");
+        assertThat(delivery.attempt(List.of(write(0, "rejected")))).isInstanceOf(Attempt.Refused.class);
+        withoutId.partitionsForException = null;
+        plain = producer(true);
+        PendingWrite later = write(0, "later");
+        delivery.attempt(List.of(later));
+        assertThat(later.done()).isCompleted();
+        assertThat(keys(plain)).containsExactly("later");
+        assertThat(withoutId.closed()).isTrue();
     }
 }
