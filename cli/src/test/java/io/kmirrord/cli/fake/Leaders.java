@@ -31,6 +31,7 @@ public final class Leaders {
         List<String> requests = new ArrayList<>(DaemonRequest.CoordinatorRequest.types());
         requests.add(Capability.WRITE_CHECK.listed());
         requests.add(Capability.OFFSET_GAP.listed());
+        requests.add(Capability.UNMARKED_STOPS.listed());
         for (int node : List.of(1, 2)) {
             cluster.state.seed(new StateRecord(
                     new RecordKey.Heartbeat(node),

@@ -204,7 +204,7 @@ final class LimitsTest extends ApiFixture {
         stored(26);
         assertThat(send("owner", "POST mirrors/west/verify {'stop':true}").status())
                 .isEqualTo(429);
-        assertThat(cluster.run("config", "west", "--set", "nodes.ignored=3").exitCode())
+        assertThat(cluster.run("config", "west", "--set", "on.gap=fail").exitCode())
                 .isZero();
     }
 

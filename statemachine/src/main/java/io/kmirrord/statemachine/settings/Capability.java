@@ -10,6 +10,7 @@ import java.util.stream.Stream;
  */
 public enum Capability {
     SURVEY("SurveyRequest", "0.2.0"),
+    SETTINGS_OF_0_2(SURVEY),
     PROMOTION_CHECK("PromotionCheck", "0.2.0"),
     SWITCHOVER("SwitchoverCheck", "0.2.0"),
     /** Listed only after the daemon has found that its bridge supports it. */
@@ -25,6 +26,7 @@ public enum Capability {
     /** Continues a stop that omitted the mark. */
     UNMARKED_STOPS("UnmarkedStops", "0.4.0"),
     OFFSET_GAP("OffsetGap", "0.4.0"),
+    SETTINGS_OF_0_4(OFFSET_GAP),
     WRITE_CHECK("WriteCheck", "0.4.0"),
     READINESS("ReadinessRequest", "0.5.0"),
     FETCH_ROUNDS(READINESS),

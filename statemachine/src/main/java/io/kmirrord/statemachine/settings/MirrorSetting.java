@@ -39,18 +39,20 @@ public final class MirrorSetting {
                     "Used with `source.bootstrap.servers` when the source brokers advertise addresses that the"
                             + " destination cannot reach, for example behind NAT or a tunnel: comma-separated"
                             + " `advertised:port=reachable:port` entries");
-    static final Setting<String> TOPIC_PREFIX = TABLE.optional(
-            TopicNames.PREFIX,
-            "",
-            TopicNames::prefix,
-            "[Prefix](mirrors.md#topic-prefixes) of the topic names on the destination, such as `west.`. Topic patterns"
-                    + " and `--topics` include it. Cannot be changed");
-    static final Setting<String> SOURCE_TOPIC_PREFIX = TABLE.optional(
-            TopicNames.SOURCE_PREFIX,
-            "",
-            TopicNames::prefix,
-            "Prefix that is removed from the source's topic names; source topics without it are ignored. `failback`"
-                    + " sets it to reverse `topic.prefix`. Cannot be changed");
+    static final Setting<String> TOPIC_PREFIX = TABLE.since(Capability.SETTINGS_OF_0_2)
+            .optional(
+                    TopicNames.PREFIX,
+                    "",
+                    TopicNames::prefix,
+                    "[Prefix](mirrors.md#topic-prefixes) of the topic names on the destination, such as `west.`. Topic patterns"
+                            + " and `--topics` include it. Cannot be changed");
+    static final Setting<String> SOURCE_TOPIC_PREFIX = TABLE.since(Capability.SETTINGS_OF_0_2)
+            .optional(
+                    TopicNames.SOURCE_PREFIX,
+                    "",
+                    TopicNames::prefix,
+                    "Prefix that is removed from the source's topic names; source topics without it are ignored. `failback`"
+                            + " sets it to reverse `topic.prefix`. Cannot be changed");
     static final Setting<Long> SOURCE_METADATA_POLL = TABLE.number(
             "source.metadata.poll.ms", 1_000, 100, 60_000, "Interval between metadata requests to the source");
     static final Setting<Long> SOURCE_CONNECT_TIMEOUT = TABLE.number(
@@ -81,7 +83,8 @@ public final class MirrorSetting {
             "Replication factor of topics created on the destination; `-1` uses the destination's"
                     + " `default.replication.factor`. If it is not set, the mirror uses the source topic's"
                     + " if that is higher, up to the number of brokers");
-    static final Setting<Set<Integer>> IGNORED_NODES = TABLE.list()
+    static final Setting<Set<Integer>> IGNORED_NODES = TABLE.since(Capability.SETTINGS_OF_0_2)
+            .list()
             .optional(
                     MirrorSettings.IGNORED_NODES,
                     Set.of(),
@@ -119,15 +122,20 @@ public final class MirrorSetting {
             "on.source.delete",
             OnSourceDelete.KEEP,
             "Action when a topic is deleted on the source: `keep` it read-only, or `stop` it");
-    static final Setting<Long> OFFSET_GAP = TABLE.optional(
-            OffsetGaps.SETTING,
-            0L,
-            OffsetGaps::parse,
-            "Offsets that `failover` and `stop` leave unused in each partition, for applications that store offsets outside"
-                    + " Kafka: 1000 to 2000000000, or 0 for none");
-    static final Setting<Boolean> UNMARKED_STATE_LOGS = TABLE.flag(
-            "unmarked.state.logs", true, "Whether a stop omits the mark in [state logs](applications.md#state-logs)");
-    static final Setting<List<String>> UNMARKED_TOPICS = TABLE.list()
+    static final Setting<Long> OFFSET_GAP = TABLE.since(Capability.OFFSET_GAP)
+            .optional(
+                    OffsetGaps.SETTING,
+                    0L,
+                    OffsetGaps::parse,
+                    "Offsets that `failover` and `stop` leave unused in each partition, for applications that store offsets outside"
+                            + " Kafka: 1000 to 2000000000, or 0 for none");
+    static final Setting<Boolean> UNMARKED_STATE_LOGS = TABLE.since(Capability.UNMARKED_STOPS)
+            .flag(
+                    "unmarked.state.logs",
+                    true,
+                    "Whether a stop omits the mark in [state logs](applications.md#state-logs)");
+    static final Setting<List<String>> UNMARKED_TOPICS = TABLE.since(Capability.UNMARKED_STOPS)
+            .list()
             .optional(
                     MarkSettings.TOPICS,
                     List.of(),
@@ -179,10 +187,11 @@ public final class MirrorSetting {
             "Interval between group offset syncs. After a failover, consumers reprocess the records that"
                     + " they consumed since the last sync");
 
-    static final Setting<Boolean> GROUPS_CONFIGS = TABLE.flag(
-            "groups.configs.sync.enabled",
-            true,
-            "Whether [group configs](consumer-groups.md#group-configs) are synced and compared");
+    static final Setting<Boolean> GROUPS_CONFIGS = TABLE.since(Capability.SETTINGS_OF_0_2)
+            .flag(
+                    "groups.configs.sync.enabled",
+                    true,
+                    "Whether [group configs](consumer-groups.md#group-configs) are synced and compared");
     static final Setting<Map<String, String>> TOPIC_CONFIG =
             TABLE.prefixed("topic.config.", "Overrides the [topic config](topic-configs.md) KEY on the destination");
     static final Setting<Set<String>> TOPIC_PROPERTIES_EXCLUDE = TABLE.list()
@@ -191,7 +200,8 @@ public final class MirrorSetting {
                     Set.of(),
                     ConfigSettings::keys,
                     "Additional topic configs that are not synced, comma-separated");
-    static final Setting<ExcludedUsers> USERS_EXCLUDE = TABLE.list()
+    static final Setting<ExcludedUsers> USERS_EXCLUDE = TABLE.since(Capability.SETTINGS_OF_0_4)
+            .list()
             .optional(
                     "users.exclude",
                     ExcludedUsers.NONE,
@@ -239,18 +249,21 @@ public final class MirrorSetting {
             1L << 40,
             "Maximum throughput at which each daemon reads from the source for verification");
 
-    static final Setting<Boolean> CONSISTENT = TABLE.flag(
-            MirrorSettings.CONSISTENT,
-            false,
-            "Whether the mirror records the source's transactions for a [consistent failover](consistent-failover.md)");
-    static final Setting<Long> CONSISTENT_WINDOW = TABLE.number(
-            "consistent.failover.window.ms",
-            60_000,
-            2_000,
-            600_000,
-            "How far a consistent failover goes back without --confirm-loss. Compaction and deletions on the destination are"
-                    + " delayed by at least this time");
-    static final Setting<OrderSetting> CONSISTENT_ORDER = TABLE.list()
+    static final Setting<Boolean> CONSISTENT = TABLE.since(Capability.SETTINGS_OF_0_2)
+            .flag(
+                    MirrorSettings.CONSISTENT,
+                    false,
+                    "Whether the mirror records the source's transactions for a [consistent failover](consistent-failover.md)");
+    static final Setting<Long> CONSISTENT_WINDOW = TABLE.since(Capability.SETTINGS_OF_0_2)
+            .number(
+                    "consistent.failover.window.ms",
+                    60_000,
+                    2_000,
+                    600_000,
+                    "How far a consistent failover goes back without --confirm-loss. Compaction and deletions on the destination are"
+                            + " delayed by at least this time");
+    static final Setting<OrderSetting> CONSISTENT_ORDER = TABLE.since(Capability.SETTINGS_OF_0_4)
+            .list()
             .optional(
                     OrderSetting.KEY,
                     OrderSetting.NONE,
