@@ -91,6 +91,10 @@
     <!-- The KDC of tests of Kerberos. -->
     <kerby.version>2.1.2</kerby.version>
 
+    <pitest.version>1.30.2</pitest.version>
+    <pitest-junit.version>1.2.3</pitest-junit.version>
+    <jacoco.version>0.8.16</jacoco.version>
+
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
@@ -589,6 +593,49 @@
                 <!-- Its property, maven.test.skip, would also skip the tests. -->
                 <skip>true</skip>
               </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- Mutation tests of the pure code that decides about data. The modules name their classes. -->
+      <id>mutation</id>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.pitest</groupId>
+              <artifactId>pitest-maven</artifactId>
+              <version>${pitest.version}</version>
+              <dependencies>
+                <dependency>
+                  <groupId>org.pitest</groupId>
+                  <artifactId>pitest-junit5-plugin</artifactId>
+                  <version>${pitest-junit.version}</version>
+                </dependency>
+              </dependencies>
+              <configuration>
+                <!-- They read class files, so no mutant can fail them. -->
+                <excludedTestClasses>*.ArchitectureTest</excludedTestClasses>
+                <parseSurefireArgLine>false</parseSurefireArgLine>
+                <parseSurefireConfig>false</parseSurefireConfig>
+                <jvmArgs>
+                  <jvmArg>-Xmx1g</jvmArg>
+                  <jvmArg>-XX:+UseSerialGC</jvmArg>
+                  <jvmArg>-XX:TieredStopAtLevel=1</jvmArg>
+                </jvmArgs>
+                <!-- A timeout counts as a detection, so a busy machine must not cause one. -->
+                <timeoutConstant>15000</timeoutConstant>
+                <outputFormats>HTML,CSV</outputFormats>
+              </configuration>
+              <executions>
+                <execution>
+                  <goals>
+                    <goal>mutationCoverage</goal>
+                  </goals>
+                </execution>
+              </executions>
             </plugin>
           </plugins>
         </pluginManagement>

@@ -64,4 +64,25 @@
       </resource>
     </resources>
   </build>
+  <profiles>
+    <profile>
+      <id>mutation</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <configuration>
+              <targetClasses>
+                <param>io.kmirrord.daemon.consistent.plan.*</param>
+              </targetClasses>
+              <targetTests>
+                <param>io.kmirrord.daemon.consistent.plan.*Test</param>
+              </targetTests>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -21,4 +21,27 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <id>mutation</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <configuration>
+              <targetClasses>
+                <param>~io\.kmirrord\.statemachine\.[A-Z].*</param>
+                <param>io.kmirrord.statemachine.decision.*</param>
+                <param>io.kmirrord.statemachine.assessment.*</param>
+              </targetClasses>
+              <targetTests>
+                <param>io.kmirrord.statemachine.*Test</param>
+              </targetTests>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
