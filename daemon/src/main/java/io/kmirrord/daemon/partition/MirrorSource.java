@@ -28,9 +28,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.TopicIdPartition;
@@ -48,7 +50,10 @@ final class MirrorSource {
     private final SourcePolicy policy;
     private final SingleFetches fetches;
     private final TrailingGapProbe gaps = new TrailingGapProbe(this);
-    private final SharedRequests<String, SourceView> views = new SharedRequests<>();
+    private final SharedRequests<WireClient, SourceView> views = new SharedRequests<>();
+
+    /** The number of callers that wait for each topic's metadata. */
+    private final Map<String, Integer> wanted = new ConcurrentHashMap<>();
 
     MirrorSource(WireClient client, SourceAdmin admin, SourcePositions positions, SourcePolicy policy) {
         this.client = client;
@@ -90,25 +95,32 @@ final class MirrorSource {
         if (blocked != null) {
             return CompletableFuture.failedFuture(new EffectFailure(blocked.code(), blocked.detail()));
         }
+        return view(partition.topic()).thenApply(view -> {
+            SourceTopic topic = view.topics().get(partition.topic());
+            if (topic == null) {
+                throw new CompletionException(
+                        missing(partition, view.unavailable().get(partition.topic())));
+            }
+            if (!topic.isMirroredAs(partition.id().topicId(), view.clusterId())) {
+                throw new CompletionException(new EffectFailure(
+                        FailureCode.SOURCE_TOPIC_RECREATED,
+                        "topic '" + partition.topic() + "' has id " + TopicIds.toText(topic.id())
+                                + " on the source; expected: "
+                                + TopicIds.toText(partition.id().topicId())));
+            }
+            return topic;
+        });
+    }
+
+    /** Requests the metadata of all topics that callers wait for, which includes this one. */
+    private CompletableFuture<SourceView> view(String topic) {
+        wanted.merge(topic, 1, Integer::sum);
         return views.send(
-                        partition.topic(),
-                        () -> client.metadata(TopicSelection.names(partition.topic()))
+                        client,
+                        () -> client.metadata(new TopicSelection.Names(Set.copyOf(wanted.keySet())))
                                 .thenApply(SourceViews::once))
-                .thenApply(view -> {
-                    SourceTopic topic = view.topics().get(partition.topic());
-                    if (topic == null) {
-                        throw new CompletionException(
-                                missing(partition, view.unavailable().get(partition.topic())));
-                    }
-                    if (!topic.isMirroredAs(partition.id().topicId(), view.clusterId())) {
-                        throw new CompletionException(new EffectFailure(
-                                FailureCode.SOURCE_TOPIC_RECREATED,
-                                "topic '" + partition.topic() + "' has id " + TopicIds.toText(topic.id())
-                                        + " on the source; expected: "
-                                        + TopicIds.toText(partition.id().topicId())));
-                    }
-                    return topic;
-                });
+                .whenComplete((view, problem) ->
+                        wanted.computeIfPresent(topic, (name, callers) -> callers == 1 ? null : callers - 1));
     }
 
     /** Returns why this host may not mirror a topic from the source; null if it may. */

@@ -64,6 +64,7 @@ public final class FakeSource implements WireClient {
     private Errors epochError = Errors.NONE;
     private @Nullable WireException refusal;
     private @Nullable CompletableFuture<ClusterMetadata> held;
+    private final List<TopicSelection> metadataRequests = new ArrayList<>();
     private ClusterMetadata metadata = new ClusterMetadata("source", Map.of(), List.of());
 
     /** A fetch request, with the numbers of partitions that it added to its session and removed from it. */
@@ -136,6 +137,11 @@ public final class FakeSource implements WireClient {
     /** Sets the error of OffsetsForLeaderEpoch from now on. */
     public synchronized void refuseEpochs(Errors error) {
         epochError = error;
+    }
+
+    /** Returns the topics of each metadata request so far. */
+    public synchronized List<TopicSelection> metadataRequests() {
+        return List.copyOf(metadataRequests);
     }
 
     /** Sets the future that completes the next metadata request. */
@@ -224,6 +230,7 @@ public final class FakeSource implements WireClient {
 
     @Override
     public synchronized CompletableFuture<ClusterMetadata> metadata(TopicSelection topics) {
+        metadataRequests.add(topics);
         CompletableFuture<ClusterMetadata> kept = held;
         if (kept != null) {
             held = null;

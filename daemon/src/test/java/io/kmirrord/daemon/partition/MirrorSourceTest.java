@@ -6,16 +6,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.daemon.fake.FakeAdmin;
 import io.kmirrord.daemon.fake.FakeSource;
+import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
 import io.kmirrord.protocol.ClusterMetadata;
+import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statetopic.StateTopicConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,6 +34,38 @@ final class MirrorSourceTest {
             new FakeAdmin(),
             new SourcePositions(StateTopicConfig.of("127.0.0.1:1"), "destination"),
             SourcePolicy.EVERYTHING);
+
+    @Test
+    void theTopicsOfManyCallersShareARequestAndAMissingOneFailsAlone() {
+        ClusterMetadata empty = new ClusterMetadata("source", Map.of(), List.of());
+        CompletableFuture<ClusterMetadata> first = new CompletableFuture<>();
+        client.holdMetadata(first);
+        List<CompletableFuture<SourceTopic>> topics = IntStream.range(0, 500)
+                .mapToObj(number ->
+                        source.topic(new MirrorPartition(new PartitionId("m", new UUID(1, number), 0), "t" + number)))
+                .toList();
+        client.metadata(new ClusterMetadata(
+                "source",
+                Map.of(),
+                IntStream.range(0, 499)
+                        .mapToObj(number -> new ClusterMetadata.Topic(
+                                "t" + number, new Uuid(1, number), Errors.NONE, false, List.of()))
+                        .toList()));
+
+        first.complete(empty);
+
+        assertThat(client.metadataRequests())
+                .hasSize(2)
+                .last()
+                .isInstanceOfSatisfying(
+                        TopicSelection.Names.class,
+                        request -> assertThat(request.names()).hasSize(500));
+        assertThat(topics.subList(1, 499)).allSatisfy(topic -> assertThat(topic).isCompleted());
+        assertThat(List.of(topics.get(0), topics.get(499))).allMatch(CompletableFuture::isCompletedExceptionally);
+
+        assertThat(source.topic(PARTITION)).isCompletedExceptionally();
+        assertThat(client.metadataRequests()).last().isEqualTo(TopicSelection.names("orders"));
+    }
 
     @ParameterizedTest
     @CsvSource({
