@@ -3,6 +3,7 @@ package io.kmirrord.statetopic;
 
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -23,6 +24,11 @@ public interface StateWriter extends AutoCloseable {
     /** Returns the principal that it authenticates as, such as {@code User:kmirrord}; empty if unknown. */
     default String principal() {
         return "";
+    }
+
+    /** Returns the principal as an ACL names it, if that is certain. */
+    default Optional<String> certainPrincipal() {
+        return Optional.empty();
     }
 
     /** Returns whether a newer writer of the same node has permanently taken over. */

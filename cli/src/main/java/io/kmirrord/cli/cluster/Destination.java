@@ -4,6 +4,7 @@ package io.kmirrord.cli.cluster;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -19,7 +20,7 @@ import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateWriter;
 import io.kmirrord.statetopic.export.StateExport;
-import io.kmirrord.statetopic.kafka.Login;
+import io.kmirrord.statetopic.kafka.Denials;
 import java.io.Reader;
 import java.io.Writer;
 import java.time.Clock;
@@ -336,8 +337,11 @@ public final class Destination implements AutoCloseable {
         all.addAll(warnings);
         if (!hidden.isEmpty()) {
             all.add("leaders are unknown for " + Plural.of(hidden.size(), "topic") + ", including "
-                    + hidden.iterator().next() + ": " + Login.principal(config.clientProperties())
-                    + " needs DESCRIBE permission");
+                    + hidden.iterator().next() + ": "
+                    + Denials.needs(
+                            config.clientProperties(),
+                            List.of(Permission.DESCRIBE_TOPICS.on(
+                                    hidden.iterator().next()))));
         }
         return all;
     }

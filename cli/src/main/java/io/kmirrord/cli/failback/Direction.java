@@ -11,6 +11,9 @@ import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.permission.Grant;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
@@ -88,10 +91,11 @@ public final class Direction {
         if (onActive == null) {
             deleted.add(own.name());
         } else if (onActive.isHidden() || (onReturned != null && onReturned.isHidden())) {
+            Grant needed = Permission.DESCRIBE_TOPICS.on(onActive.isHidden() ? own.name() : own.sourceName());
+            String cluster = (onActive.isHidden() ? active : returned).name();
             throw CliError.NOT_AUTHORIZED.withRemedy(
-                    "grant it to the principal of that cluster's command.config, then retry",
-                    "DESCRIBE on " + (onActive.isHidden() ? own.name() : own.sourceName()) + " of "
-                            + (onActive.isHidden() ? active : returned).name());
+                    needed.advice(Role.OPERATOR, cluster) + ", then retry",
+                    "DESCRIBE on " + needed.resource().name() + " of " + cluster);
         } else if (Patterns.parse(own.mirror().definition().excludes()).matches(own.name())) {
             leaveOut(
                     own,

@@ -261,6 +261,7 @@ public final class PermissionCheck {
         List<PermissionReport.ClusterGrants> clusters = new ArrayList<>();
         for (Cluster cluster : List.of(destination, source)) {
             List<PermissionReport.Missing> grants = cluster.entries.stream()
+                    .filter(entry -> !isDismissed(entry))
                     .sorted(Comparator.comparing(
                                     (Entry entry) -> entry.missing().role())
                             .thenComparing(Entry::need))
@@ -271,6 +272,19 @@ public final class PermissionCheck {
             }
         }
         return new PermissionReport(clusters, List.copyOf(untested));
+    }
+
+    /** The operator cannot dismiss what replication needs. */
+    private boolean isDismissed(Entry entry) {
+        Role role = entry.missing().role();
+        if (role != Role.DAEMON && role != Role.MIRROR) {
+            return dismissed.contains(Precaution.PERMISSIONS);
+        }
+        return entry.need() == Need.RECOMMENDED
+                && (dismissed.contains(Precaution.PERMISSIONS)
+                        || (dismissed.containsAll(Set.of(Precaution.QUOTAS, Precaution.BROKER_SETTINGS))
+                                && role == Role.MIRROR
+                                && entry.missing().grant().equals(Permission.DESCRIBE_CLUSTER_CONFIGS.onCluster())));
     }
 
     private static PermissionReport.Missing missing(Cluster cluster, Entry entry) {

@@ -8,6 +8,8 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -89,7 +91,8 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
                 .map(Map.Entry::getKey)
                 .toList();
         if (!hidden.isEmpty()) {
-            throw CliError.NOT_AUTHORIZED.with(
+            throw CliError.NOT_AUTHORIZED.withRemedy(
+                    Permission.DESCRIBE_TOPICS.on(hidden.get(0)).advice(Role.OPERATOR, "the destination"),
                     "cannot check that all partitions are stopped without DESCRIBE permission on "
                             + Texts.some(hidden));
         }

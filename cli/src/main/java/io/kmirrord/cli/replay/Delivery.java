@@ -19,6 +19,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.Record;
@@ -108,6 +109,7 @@ final class Delivery {
                 added("topic.id", topicId()),
                 added("partition", salvage.partition()));
         AtomicReference<String> failure = new AtomicReference<>("");
+        AtomicReference<Throwable> cause = new AtomicReference<>();
         Producer<byte[], byte[]> producer = RoutedClients.producer(settings(lost, topic));
         try {
             lost.forEach(part -> progress.accept("producing, " + part), (record, epoch) -> {
@@ -117,6 +119,7 @@ final class Delivery {
                         if (error == null) {
                             acknowledged.incrementAndGet();
                         } else if (failure.compareAndSet("", "offset " + offset + ": " + error)) {
+                            cause.set(error);
                             // Otherwise later batches would overtake the failed one.
                             producer.close(Duration.ZERO);
                         }
@@ -125,9 +128,17 @@ final class Delivery {
             });
             producer.flush();
         } catch (IllegalStateException | KafkaException e) {
-            failure.compareAndSet("", "the salvage: " + e);
+            if (failure.compareAndSet("", "the salvage: " + e)) {
+                cause.set(e);
+            }
         } finally {
             producer.close(Duration.ZERO);
+        }
+        // A producer that may write to no topic is denied its producer id, and wraps that error.
+        for (Throwable error = cause.get(); error != null; error = error.getCause()) {
+            if (error instanceof AuthorizationException denied) {
+                throw denied;
+            }
         }
         if (!"".equals(failure.get())) {
             throw new ReplayException(

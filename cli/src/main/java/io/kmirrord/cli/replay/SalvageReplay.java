@@ -3,6 +3,7 @@ package io.kmirrord.cli.replay;
 
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.report.ReplayReport;
+import io.kmirrord.statemachine.permission.Scope;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.io.IOException;
@@ -60,7 +61,9 @@ final class SalvageReplay {
         } catch (AccessDeniedException e) {
             problem = "no permission for " + e.getFile() + "; run the command as root on host " + salvage.host();
         } catch (AuthorizationException e) {
-            problem = e.getMessage() + " Grant the permissions in docs/operate/salvage.md on the active cluster";
+            Active on = active.get();
+            problem = new ReplayDenial(run.call().destinations().authorizer(), on.cluster(), on.topic(), target(on))
+                    .explain(e);
         } catch (IOException | KafkaException e) {
             problem = e + "; correct that, then repeat the command";
         }
@@ -144,6 +147,10 @@ final class SalvageReplay {
                 : Optional.empty();
     }
 
+    private String target(Active active) {
+        return active.topic() + (run.toOriginal() ? "" : Scope.RECOVERED);
+    }
+
     private Optional<TargetTopic> original(Active active) {
         return active.cluster()
                 .topic(active.topic())
@@ -180,8 +187,7 @@ final class SalvageReplay {
             AbortedAtStop stop)
             throws IOException {
         TargetCluster cluster = active.cluster();
-        TopicPartition target =
-                new TopicPartition(active.topic() + (run.toOriginal() ? "" : ".recovered"), salvage.partition());
+        TopicPartition target = new TopicPartition(target(active), salvage.partition());
         clusterName = cluster.name();
         targetName = target.topic();
         Optional<TargetTopic> existing = usable(cluster, target, lost);

@@ -28,7 +28,10 @@ final class HiddenTopicsTest {
         var run = cluster.run("describe");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out()).contains("orders", "users").doesNotContain("no leader", "deleted");
-        assertThat(run.err()).contains("1 topic, including users: User:ANONYMOUS needs DESCRIBE permission");
+        assertThat(run.err())
+                .contains(
+                        "1 topic, including users: User:ANONYMOUS needs DESCRIBE on topic users of the cluster at",
+                        "--add --allow-principal User:ANONYMOUS --operation Describe --topic users`");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.permission.Feature;
 import io.kmirrord.statemachine.permission.MissingGrant;
 import io.kmirrord.statemachine.permission.Permission;
@@ -57,20 +58,8 @@ final class MissingPermissionsTest {
         east.state.clusterId("east-id");
         west.state.clusterId("west-id");
         east.connectTo(WEST, west);
-        List<String> topics = List.of("orders");
+        define(1, Map.of("source.profile", "west"));
         east.state.seed(
-                new StateRecord(
-                        new RecordKey.Mirror("west", 1, "op-0"),
-                        new RecordValue.Mirror(
-                                Map.of("source.profile", "west"),
-                                topics,
-                                List.of(),
-                                topics,
-                                "west-id",
-                                1,
-                                false,
-                                1,
-                                0)),
                 Samples.desired("west", "orders", Desired.MIRRORING),
                 Samples.state("west", "orders", 0, StateName.MIRRORING, 4));
         for (FakeCluster cluster : List.of(east, west)) {
@@ -83,6 +72,13 @@ final class MissingPermissionsTest {
             east.authorizer.allow(servers, FakeAuthorizer.CALLER, Permission.grants(SCOPE, Role.OPERATOR));
             east.authorizer.allow(servers, "User:recovery", Permission.grants(SCOPE, Role.RECOVERY));
         }
+    }
+
+    private void define(int revision, Map<String, String> config) {
+        List<String> topics = List.of("orders");
+        east.state.seed(new StateRecord(
+                new RecordKey.Mirror("west", revision, "op-0"),
+                new RecordValue.Mirror(config, topics, List.of(), topics, "west-id", 1, false, 1, 0)));
     }
 
     private static void respond(FakeCluster cluster, Optional<CheckOutcome.Start> start, MissingGrant... missing) {
@@ -125,7 +121,7 @@ final class MissingPermissionsTest {
         String printed = run(ExitCode.PARTIAL, "check west");
         Golden.check(
                 "check-permissions.txt",
-                printed.substring(printed.indexOf("Missing permissions"), printed.indexOf("check west: waiting")));
+                printed.substring(printed.indexOf("Missing permissions on"), printed.indexOf("check west: waiting")));
         assertThat(run(ExitCode.PARTIAL, "check west -o json"))
                 .containsIgnoringWhitespaces(
                         "\"role\": \"DAEMON\", \"principal\": \"User:kmirrord\", \"need\": \"REQUIRED\"");
@@ -185,5 +181,30 @@ final class MissingPermissionsTest {
                 .extracting(StateRecord::value)
                 .noneMatch(value -> value instanceof DaemonRequest.HoldRequest hold
                         && !hold.topicIds().isEmpty());
+    }
+
+    @Test
+    void theItemCanBeDismissedButNotWhatReplicationNeeds() {
+        respond(east, Optional.empty(), QUOTAS);
+        east.authorizer.allow(WEST, FakeAuthorizer.CALLER, List.of());
+        assertThat(run(ExitCode.OK, "check west")).contains("permissions: " + Risk.PERMISSIONS_MISSING.text());
+
+        define(2, Map.of("source.profile", "west", "check.dismissed", "failback"));
+        assertThat(run(ExitCode.OK, "check west")).contains("# the mirror").doesNotContain("# the caller");
+
+        define(3, Map.of("source.profile", "west", "check.dismissed", "permissions"));
+        assertThat(run(ExitCode.OK, "check west"))
+                .contains("Dismissed: permissions")
+                .doesNotContain("Missing permissions");
+        respond(east, Optional.empty(), ALTER);
+        assertThat(run(ExitCode.PARTIAL, "check west")).contains("--operation Alter --topic orders");
+    }
+
+    @Test
+    void anUnreachableSourceLeavesTheWayBackUntested() {
+        east.authorizer.unreachable.add(WEST);
+        assertThat(run(ExitCode.OK, "check west"))
+                .contains("the caller on west", "no connection to w:9092")
+                .doesNotContain("Missing permissions");
     }
 }

@@ -195,7 +195,9 @@ final class ReadinessCommandTest {
         assertThat(check(ExitCode.OK, ExitCode.PARTIAL))
                 .contains(Stream.of(Precaution.values())
                         .filter(item -> item != Precaution.STANDBY)
-                        .filter(item -> item != Precaution.SOURCE && item != Precaution.REHEARSAL)
+                        .filter(item -> item != Precaution.PERMISSIONS
+                                && item != Precaution.SOURCE
+                                && item != Precaution.REHEARSAL)
                         .map(item -> "  " + item.word() + ": ")
                         .toList())
                 .contains("More steps", "44 more results");
@@ -346,7 +348,7 @@ final class ReadinessCommandTest {
                 .contains("Not ready for a disaster: 1 open", "  source: ");
         assertThat(cluster.run("config", "west", "--set", "check.dismissed=source")
                         .err())
-                .contains("accepted: one or more of health, topics");
+                .contains("accepted: one or more of health, permissions, topics");
     }
 
     @Test

@@ -15,6 +15,8 @@ import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +37,7 @@ record BrokerCheck(WireClient client, Findings findings) {
     private static final long ANSWER_MS = Duration.ofSeconds(15).toMillis();
     private static final Duration ELECTION = Duration.ofSeconds(5);
     private static final Duration BACKOFF = Duration.ofMillis(250);
-    static final String READ = "grant READ on the topic to the mirror's principal";
+    static final String READ = Permission.READ_TOPICS.hint(Role.MIRROR);
 
     /** Tries one partition of each topic, and at least one of each leader. Outlasts a leader election. */
     void run(List<ClusterMetadata.Topic> topics) {
@@ -174,7 +176,7 @@ record BrokerCheck(WireClient client, Findings findings) {
                     request + " on broker " + broker,
                     "the source returned " + error,
                     error == Errors.CLUSTER_AUTHORIZATION_FAILED
-                            ? "grant CLUSTER_ACTION on the cluster to the mirror's principal, as Kafka requires before 2.3"
+                            ? Permission.CLUSTER_ACTION.hint(Role.MIRROR) + ", as Kafka requires before 2.3"
                             : PartitionFailures.ofSource(error).remedy());
         }
     }

@@ -21,6 +21,8 @@ import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.statemachine.decision.EpochBlocks;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.Plural;
@@ -269,7 +271,7 @@ final class SourceCheck {
                             topic,
                             "DESCRIBE_CONFIGS",
                             answer.refusal().text(),
-                            "grant DESCRIBE_CONFIGS on the topic to the mirror's principal");
+                            Permission.DESCRIBE_TOPIC_CONFIGS.hint(Role.MIRROR));
                 }
             });
         } catch (RuntimeException e) {
@@ -306,7 +308,7 @@ final class SourceCheck {
                         "group " + group,
                         "DESCRIBE",
                         "the mirror's principal cannot read the group's offsets",
-                        "grant DESCRIBE on the group to the mirror's principal, or add the group to groups.exclude");
+                        Permission.DESCRIBE_GROUPS.hint(Role.MIRROR) + ", or add the group to groups.exclude");
             }
         } catch (RuntimeException e) {
             admin("groups", e);
@@ -325,7 +327,7 @@ final class SourceCheck {
                         "ACLs",
                         refusal.text(),
                         refusal.kind() == AclRefusal.Kind.DENIED
-                                ? "grant DESCRIBE on the cluster to the mirror's principal"
+                                ? Permission.DESCRIBE_CLUSTER.hint(Role.MIRROR)
                                 : "set acls.sync.enabled=false");
             }
         } catch (RuntimeException e) {

@@ -17,6 +17,7 @@ import io.kmirrord.daemon.sync.groups.GroupOffsets;
 import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.daemon.sync.groups.OffsetParts;
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.settings.NameList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -154,8 +155,8 @@ record GroupReset(
                     });
             changes.deletions()
                     .forEach((group, partitions) -> await(
-                            "the offsets of group '" + group
-                                    + "' cannot be deleted, which requires DELETE on the group",
+                            "the offsets of group '" + group + "' cannot be deleted, which requires "
+                                    + Permission.DELETE_GROUPS.on(group).text(),
                             () -> delete.apply(group, partitions)));
             return Optional.of("the group offsets are being set");
         }

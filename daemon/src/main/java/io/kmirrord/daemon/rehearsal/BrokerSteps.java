@@ -4,11 +4,13 @@ package io.kmirrord.daemon.rehearsal;
 import io.kmirrord.daemon.sync.groups.Brokers;
 import io.kmirrord.protocol.Endpoint;
 import io.kmirrord.statemachine.assessment.RehearsalReason;
+import io.kmirrord.statemachine.permission.Grant;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Scope;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.kafka.BootstrapAddresses;
 import io.kmirrord.statetopic.kafka.ClientSettings;
-import io.kmirrord.statetopic.kafka.LiveCredentials;
-import io.kmirrord.statetopic.kafka.Login;
+import io.kmirrord.statetopic.kafka.Denials;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -95,11 +97,12 @@ final class BrokerSteps {
     }
 
     private void checkPermissions(MetadataResponseData.MetadataResponseTopic topic) {
-        for (AclOperation operation : List.of(AclOperation.READ, AclOperation.WRITE)) {
+        for (Permission permission : List.of(Permission.READ_STATE, Permission.WRITE_STATE)) {
+            AclOperation operation = AclOperation.valueOf(permission.operation().name());
             if (topic.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED.code()
                     || (topic.errorCode() == Errors.NONE.code()
                             && (topic.topicAuthorizedOperations() & (1 << operation.code())) == 0)) {
-                denied(operation + " on topic " + config.stateTopic());
+                denied(permission.on(config.stateTopic()));
             }
         }
     }
@@ -116,7 +119,7 @@ final class BrokerSteps {
         if (responses.values().stream()
                 .anyMatch(
                         response -> response.errorCounts().containsKey(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED))) {
-            denied("WRITE on the transactional ids with the prefix kmirrord-" + config.stateTopic() + "-");
+            denied(Permission.WRITE_TRANSACTIONS.on(Scope.transactionsOf(config.stateTopic())));
         }
         brokers.stream()
                 .filter(broker -> !responses.containsKey(broker.idString()))
@@ -165,7 +168,7 @@ final class BrokerSteps {
                 .flatMap(partition -> partition.currentVoters().stream())
                 .toList();
         if (response.isPresent() && response.get().errorCode() == Errors.CLUSTER_AUTHORIZATION_FAILED.code()) {
-            denied("DESCRIBE on the cluster");
+            denied(Permission.DESCRIBE_CLUSTER.onCluster());
         } else if (voters.isEmpty()) {
             failures.add(new Failed(RehearsalReason.CONTROLLER_UNUSABLE, "quorum", "no active controller responds"));
         }
@@ -185,10 +188,10 @@ final class BrokerSteps {
                 .findAny();
     }
 
-    private void denied(String permission) {
+    private void denied(Grant needed) {
         failures.add(new Failed(
                 RehearsalReason.PERMISSION_MISSING,
-                permission,
-                Login.principal(LiveCredentials.current(config.clientProperties())) + " needs " + permission));
+                needed.text(),
+                Denials.needs(config.clientProperties(), List.of(needed))));
     }
 }

@@ -217,7 +217,8 @@ final class MirrorCoordinatorTest {
         start("s1", 7, "a");
         RecordValue.Outcome outcome = outcome("s1");
         assertThat(outcome.details()).containsEntry("code", "DESTINATION_UNAUTHORIZED");
-        assertThat(outcome.message()).contains("no DESCRIBE_CONFIGS; grant DESCRIBE_CONFIGS on it to the daemons'");
+        assertThat(outcome.message())
+                .contains("no DESCRIBE_CONFIGS; grant DESCRIBE_CONFIGS on topic a to the daemons'");
     }
 
     @Test

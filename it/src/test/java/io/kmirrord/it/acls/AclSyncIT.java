@@ -15,6 +15,8 @@ import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Sites;
 import io.kmirrord.it.fixture.TopicSettings;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaVersion;
 import io.kmirrord.testkit.cluster.Versions;
@@ -212,9 +214,7 @@ class AclSyncIT {
         there.put(MAY_NOT_DESCRIBE);
         try {
             there.put(read("denied-b", "User:app"));
-            awaitReported(
-                    "grant DESCRIBE on the cluster to the mirror's principal on the source (SOURCE_UNAUTHORIZED)",
-                    true);
+            awaitReported(Permission.DESCRIBE_CLUSTER.onCluster().advice(Role.MIRROR) + " (SOURCE_UNAUTHORIZED)", true);
             assertThat(here.on("denied-")).containsExactly(before);
             try (var producer = Clients.plain(fixture.source().bootstrapServers(), "all")) {
                 Clients.send(producer, PACER, 0, "goes on");

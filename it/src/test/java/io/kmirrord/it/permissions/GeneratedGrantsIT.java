@@ -150,7 +150,7 @@ final class GeneratedGrantsIT {
         run(ExitCode.OK, "east start west");
         assertThat(run(ExitCode.OK, "east plan switchover west --prepare"))
                 .doesNotContain("Missing permissions", "not tested");
-        assertThat(run(ExitCode.OK, "east check west --all")).doesNotContain("Missing permissions");
+        assertThat(run(ExitCode.OK, "east check west --all")).containsPattern("Ready: .*permissions");
     }
 
     private static boolean silencesTheDaemon(AclBinding acl) {

@@ -130,7 +130,8 @@ final class StandbyIT {
             Standby.soon()
                     .untilAsserted(
                             () -> assertThat(standby.run("check west").out()).contains("Not ready for a disaster"));
-            assertThat(standby.run("describe west --all").out()).containsIgnoringWhitespaces("Read on the group");
+            assertThat(standby.run("describe west --all").out())
+                    .containsIgnoringWhitespaces("--allow-principal User:kmirrord --operation Read --group late");
         } finally {
             standby.acls(true, right);
         }

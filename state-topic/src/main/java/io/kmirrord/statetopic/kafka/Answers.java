@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.kafka;
 
+import io.kmirrord.statemachine.permission.Grant;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateTopicException.Reason;
@@ -30,14 +31,12 @@ public record Answers(StateTopicConfig config, Deadline deadline) {
 
     /**
      * As {@link #get(Future, String)}, for an operation that requires a permission.
-     *
-     * @param right the permission and its resource, such as "DESCRIBE on topic orders"
      */
-    public <T> T get(Future<T> answer, String what, String right) {
+    public <T> T get(Future<T> answer, String what, Grant needed) {
         try {
             return getRaw(answer);
         } catch (ExecutionException | TimeoutException e) {
-            throw Problems.of(e, what, right, config);
+            throw Problems.of(e, what, needed, config);
         }
     }
 

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.kafka;
 
+import io.kmirrord.statemachine.permission.Grant;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateTopicException.Reason;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -22,16 +24,21 @@ public final class Problems {
 
     /** As the other overload, for an operation that requires no specific permission. */
     public static StateTopicException of(Throwable error, String what, StateTopicConfig config) {
-        return of(error, what, "a permission; see the brokers' authorizer log", config);
+        return of(error, what, Optional.empty(), config);
     }
 
     /**
      * Returns an error with its reason and remedy.
      *
      * @param what the attempted operation
-     * @param right the required permission with its resource, such as "READ on topic orders"
+     * @param needed the permission that it requires
      */
-    public static StateTopicException of(Throwable error, String what, String right, StateTopicConfig config) {
+    public static StateTopicException of(Throwable error, String what, Grant needed, StateTopicConfig config) {
+        return of(error, what, Optional.of(needed), config);
+    }
+
+    private static StateTopicException of(
+            Throwable error, String what, Optional<Grant> needed, StateTopicConfig config) {
         Throwable cause = unwrap(error);
         if (cause instanceof StateTopicException known) {
             return known;
@@ -40,7 +47,10 @@ public final class Problems {
             return new StateTopicException(
                     Reason.NOT_AUTHORIZED,
                     what + ": " + text(cause) + " "
-                            + Login.principal(LiveCredentials.current(config.clientProperties())) + " needs " + right,
+                            + needed.map(grant -> Denials.needs(config.clientProperties(), List.of(grant)))
+                                    .orElseGet(() -> Login.principal(LiveCredentials.current(config.clientProperties()))
+                                            + " lacks a permission on the cluster at " + config.bootstrapServers()
+                                            + "; see the brokers' authorizer log"),
                     cause);
         }
         if (isConnectionLimit(cause)) {

@@ -2,6 +2,7 @@
 package io.kmirrord.statetopic.progress;
 
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.ProgressNeed;
 import io.kmirrord.statetopic.ProgressReader;
@@ -79,7 +80,7 @@ public final class KafkaProgressReader implements ProgressReader {
                             "topic " + topic + " was not read within " + config.timeout()
                                     + ". Check the leaders of its partitions, or retry with a longer timeout"));
         } catch (RuntimeException e) {
-            throw Problems.of(e, "reading topic " + topic, "READ on topic " + topic, config);
+            throw Problems.of(e, "reading topic " + topic, Permission.READ_PROGRESS.on(topic), config);
         }
     }
 

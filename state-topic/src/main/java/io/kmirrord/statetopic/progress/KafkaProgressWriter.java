@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.progress;
 
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.ProgressWriter;
 import io.kmirrord.statetopic.StateTopicConfig;
@@ -98,7 +99,7 @@ public final class KafkaProgressWriter implements ProgressWriter {
         }
         String topic = config.progressTopic();
         StateTopicException problem =
-                Problems.of(error, "writing to topic " + topic, "WRITE on topic " + topic, config);
+                Problems.of(error, "writing to topic " + topic, Permission.WRITE_PROGRESS.on(topic), config);
         if (failures.isNews(problem)) {
             LOG.warn(
                     "Dropped a progress report; this cause is not logged again until a write succeeds: {}",

@@ -2,6 +2,7 @@
 package io.kmirrord.statetopic.reader;
 
 import io.kmirrord.statemachine.codec.StateCodec;
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StatePartitions;
@@ -158,7 +159,7 @@ public final class Opening {
                         answers.get(
                                 answer,
                                 "reading offsets of partition " + partition + " of " + config.stateTopic(),
-                                "DESCRIBE on topic " + config.stateTopic())));
+                                Permission.READ_STATE.on(config.stateTopic()))));
         return offsets;
     }
 
@@ -168,7 +169,7 @@ public final class Opening {
             thread.turn();
             thread.refusal().ifPresent(refusal -> {
                 String topic = config.stateTopic();
-                throw Problems.of(refusal, "reading topic " + topic, "READ on topic " + topic, config);
+                throw Problems.of(refusal, "reading topic " + topic, Permission.READ_STATE.on(topic), config);
             });
         }
         answers.get(read, "reading topic " + config.stateTopic());

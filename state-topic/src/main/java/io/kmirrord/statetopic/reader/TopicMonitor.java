@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.reader;
 
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.kafka.Answers;
@@ -142,12 +143,15 @@ final class TopicMonitor {
     /** Returns why the topic was not read, including the missing permission if that is the cause. */
     String unread(Throwable error) {
         String topic = config.stateTopic();
-        return String.valueOf(Problems.of(error, "reading topic " + topic, "READ on topic " + topic, config)
+        return String.valueOf(Problems.of(error, "reading topic " + topic, Permission.READ_STATE.on(topic), config)
                 .getMessage());
     }
 
     StateTopicException problem(Throwable error) {
         return Problems.of(
-                error, "looking up topic " + config.stateTopic(), "DESCRIBE on topic " + config.stateTopic(), config);
+                error,
+                "looking up topic " + config.stateTopic(),
+                Permission.READ_STATE.on(config.stateTopic()),
+                config);
     }
 }

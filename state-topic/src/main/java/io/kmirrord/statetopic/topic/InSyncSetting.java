@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.topic;
 
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.kafka.Answers;
 import java.util.List;
@@ -50,7 +51,7 @@ final class InSyncSetting {
                     admin.incrementalAlterConfigs(Map.of(resource, List.of(set)))
                             .all(),
                     "setting " + TopicSettings.MIN_ISR + " of topic " + topic.name(),
-                    "ALTER_CONFIGS on topic " + topic.name());
+                    Permission.ALTER_STATE_CONFIGS.on(topic.name()));
             LOG.info("Topic {} has {}={} now", topic.name(), TopicSettings.MIN_ISR, TopicSettings.MIN_ISR_VALUE);
         } catch (StateTopicException e) {
             LOG.warn(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.topic;
 
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.kafka.Answers;
 import java.util.Collection;
@@ -60,7 +61,7 @@ final class ReplicaRaise {
         answers.get(
                 admin.alterPartitionReassignments(reassignments).all(),
                 "adding replicas to topic " + topic,
-                "ALTER on the cluster");
+                Permission.ALTER_CLUSTER.onCluster());
         LOG.info("Topic {} gets {} replicas in {} partitions", topic, replicas, plan.size());
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.topic;
 
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
@@ -109,7 +110,7 @@ public final class TopicSetup {
                 admin.deleteTopics(TopicCollection.ofTopicIds(List.of(autoCreated.topicId())))
                         .all(),
                 "deleting the automatically created topic " + topic.name(),
-                "DELETE on topic " + topic.name());
+                Permission.DELETE_STATE.on(topic.name()));
         create(topic);
         return awaitKnown(topic.name(), autoCreated.topicId());
     }
@@ -164,7 +165,8 @@ public final class TopicSetup {
                 return;
             }
             if (!(Problems.unwrap(e) instanceof TopicExistsException)) {
-                throw Problems.of(e, "creating topic " + topic.name(), "CREATE on topic " + topic.name(), config);
+                throw Problems.of(
+                        e, "creating topic " + topic.name(), Permission.CREATE_STATE.on(topic.name()), config);
             }
             LOG.info("Topic {} was created by another at the same time", topic.name());
         }
@@ -198,7 +200,7 @@ public final class TopicSetup {
 
     private Optional<TopicDescription> describe(String topic) {
         var found = answers.get(
-                Topics.describe(admin, List.of(topic)), "describing topic " + topic, "DESCRIBE on topic " + topic);
+                Topics.describe(admin, List.of(topic)), "describing topic " + topic, Permission.READ_STATE.on(topic));
         return Optional.ofNullable(found.get(topic));
     }
 
@@ -227,7 +229,10 @@ public final class TopicSetup {
                 boolean lags = Problems.unwrap(e) instanceof UnknownTopicOrPartitionException;
                 if (!lags || answers.deadline().passed()) {
                     throw Problems.of(
-                            e, "reading the configs of topic " + topic, "DESCRIBE_CONFIGS on topic " + topic, config);
+                            e,
+                            "reading the configs of topic " + topic,
+                            Permission.DESCRIBE_STATE_CONFIGS.on(topic),
+                            config);
                 }
                 LOG.debug("A broker has not heard of topic {} yet", topic);
                 LockSupport.parkNanos(STEP_NANOS);

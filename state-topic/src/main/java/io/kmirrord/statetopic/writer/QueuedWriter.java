@@ -20,6 +20,7 @@ import io.kmirrord.statetopic.kafka.TransactionBackoff;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
@@ -103,6 +104,11 @@ public final class QueuedWriter implements StateWriter {
     @Override
     public String principal() {
         return Login.principal(LiveCredentials.current(client));
+    }
+
+    @Override
+    public Optional<String> certainPrincipal() {
+        return Login.certainPrincipal(LiveCredentials.current(client));
     }
 
     @Override

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.writer;
 
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Scope;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.ClientSettings;
@@ -31,7 +33,11 @@ record TimeoutOwnership(StateTopicConfig config, int nodeId, int timeoutMs) impl
                 return false;
             }
             String id = ClientSettings.transactionalId(config, nodeId);
-            throw Problems.of(e, "looking up the producer of " + id, "DESCRIBE on transactional id " + id, config);
+            throw Problems.of(
+                    e,
+                    "looking up the producer of " + id,
+                    Permission.WRITE_TRANSACTIONS.on(Scope.transactionsOf(config.stateTopic())),
+                    config);
         }
     }
 

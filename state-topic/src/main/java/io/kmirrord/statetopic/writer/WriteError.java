@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.writer;
 
+import io.kmirrord.statemachine.permission.Grant;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Scope;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateTopicException.Reason;
@@ -24,10 +27,10 @@ final class WriteError {
         Throwable cause = root(error);
         if (cause instanceof AuthorizationException || cause instanceof AuthenticationException) {
             // A producer that may not write to any topic is denied a producer id, with a cluster authorization error.
-            String right = cause instanceof TransactionalIdAuthorizationException
-                    ? "WRITE on the transactional ids with the prefix kmirrord-" + config.stateTopic() + "-"
-                    : "WRITE on topic " + config.stateTopic();
-            return new Attempt.Refused(Problems.of(cause, "writing to topic " + config.stateTopic(), right, config));
+            Grant needed = cause instanceof TransactionalIdAuthorizationException
+                    ? Permission.WRITE_TRANSACTIONS.on(Scope.transactionsOf(config.stateTopic()))
+                    : Permission.WRITE_STATE.on(config.stateTopic());
+            return new Attempt.Refused(Problems.of(cause, "writing to topic " + config.stateTopic(), needed, config));
         }
         if (cause instanceof RecordTooLargeException
                 || cause instanceof InvalidRecordException

@@ -17,6 +17,10 @@ public enum Risk {
             "not every daemon can use the source, so replication could stop",
             "resolve the problems in the table"),
     REHEARSAL_FAILED(Status.OPEN, "a failover could fail", "remove each cause, and check again"),
+    PERMISSIONS_MISSING(
+            Status.OPEN,
+            "a sync, a check or a step of the way back would be denied",
+            "grant what is listed under Missing permissions"),
     FORGOTTEN_TOPICS(
             Status.OPEN,
             "synced groups also read topics that no mirror has",
@@ -150,6 +154,7 @@ public enum Risk {
             Status.UNKNOWN,
             "the evidence of the mirror's health is incomplete",
             "run `mirrorctl describe MIRROR` for the reason"),
+    PERMISSIONS_UNTESTED(Status.UNKNOWN, "not all permissions were tested", "remove each cause, and check again"),
     NOT_REHEARSED(
             Status.UNKNOWN,
             "these daemons have not reported a rehearsal of the failover",

@@ -92,6 +92,22 @@ public record Grant(Resource resource, Set<Operation> operations) {
                 + ADMIN_CONFIG + ":?}\" --add " + optionsFor(principal);
     }
 
+    /**
+     * Returns advice for a message whose author knows neither the principal nor the cluster's address. The command has the role's
+     * placeholder, and lacks the connection options.
+     *
+     * @param cluster its name, or a phrase such as {@code the source}
+     */
+    public String advice(Role role, String cluster) {
+        return "grant " + text() + " to " + role.text() + " on " + cluster + " with `kafka-acls.sh --add "
+                + options(role) + "`";
+    }
+
+    /** Like the other overload, for the roles of a daemon: MIRROR on the source, and DAEMON on the destination. */
+    public String advice(Role role) {
+        return advice(role, role == Role.MIRROR ? "the source" : "the destination");
+    }
+
     private String optionsFor(String word) {
         return "--allow-principal " + word
                 + operations.stream()

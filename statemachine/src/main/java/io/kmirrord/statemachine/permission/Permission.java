@@ -111,7 +111,7 @@ public enum Permission {
             Operation.DELETE,
             Target.GROUPS,
             new Use(DAEMON, CONSISTENT_FAILOVER, "removing offsets that are newer than the recovery point"),
-            new Use(DAEMON, ON_DEMAND, "removing the last trace of a deleted group's offsets")),
+            new Use(DAEMON, ON_DEMAND, "removing a deleted group's offsets completely, and a share group's at all")),
     DESCRIBE_GROUPS(
             Operation.DESCRIBE,
             Target.GROUPS,
@@ -165,7 +165,7 @@ public enum Permission {
             Operation.DESCRIBE_CONFIGS,
             Target.CLUSTER,
             new Use(DAEMON, SAFEGUARDS, "replication factors, broker settings and quotas"),
-            new Use(MIRROR, SAFEGUARDS, "comparing quotas")),
+            new Use(MIRROR, SAFEGUARDS, "comparing broker settings and quotas")),
     IDEMPOTENT_WRITE(
             Operation.IDEMPOTENT_WRITE,
             Target.CLUSTER,
@@ -226,6 +226,16 @@ public enum Permission {
     /** Returns this permission on the topic, group or transactional id with a name. */
     public Grant on(String name) {
         return Grant.of(operation, Resource.literal(target.type(), name));
+    }
+
+    /** Returns this permission on the resources that a pattern matches. */
+    public Grant on(Resource resource) {
+        return Grant.of(operation, resource);
+    }
+
+    /** Returns advice without any name, such as {@code grant READ on the topic to the mirror's principal}. */
+    public String hint(Role role) {
+        return "grant " + operation + " on the " + target.type().word(' ') + " to " + role.text();
     }
 
     /** Returns this permission, whose target must be the cluster. */

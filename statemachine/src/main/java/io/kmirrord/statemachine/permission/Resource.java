@@ -20,7 +20,7 @@ public record Resource(Type type, String name, boolean prefixed) {
         TRANSACTIONAL_ID,
         CLUSTER;
 
-        private String word(char separator) {
+        String word(char separator) {
             return name().toLowerCase(Locale.ROOT).replace('_', separator);
         }
     }

@@ -15,6 +15,7 @@ public enum Precaution {
     HEALTH(Capability.READINESS),
     SOURCE(Capability.REHEARSAL),
     REHEARSAL(Capability.REHEARSAL),
+    PERMISSIONS(Capability.PERMISSION_CHECK),
     TOPICS(Capability.FORGOTTEN_TOPICS_ITEM),
     CONFIGS(Capability.READINESS),
     TRANSACTIONS(Capability.READINESS),
@@ -64,7 +65,7 @@ public enum Precaution {
 
     /** Returns the items that the coordinator evaluates. The others come from the assessment and from every daemon. */
     public static Set<Precaution> ofCoordinator() {
-        return EnumSet.complementOf(EnumSet.of(HEALTH, SOURCE, REHEARSAL, STANDBY));
+        return EnumSet.complementOf(EnumSet.of(HEALTH, SOURCE, REHEARSAL, PERMISSIONS, STANDBY));
     }
 
     /** Returns the items that a mirror's settings dismiss. No other setting needs to be valid. */

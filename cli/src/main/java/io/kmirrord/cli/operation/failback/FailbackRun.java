@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.operation.failback;
 
+import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.failback.FailbackPlan;
@@ -34,6 +35,11 @@ public record FailbackRun(
     /** Carries out a plan of {@link ClusterPair#failback}, or previews it in a dry run. */
     public Report carryOut(FailbackPlan plan, FailbackPlan.Consent confirmed, Consent consent) {
         List<MoveFinding> findings = pair.requireUnblocked(plan.direction(), accepted);
+        if (plan.forecast().obstacles().values().stream().anyMatch(one -> one.kind() == Obstacle.Kind.UNKNOWN)) {
+            // The usual reason why a truncation was not checked.
+            pair.of(plan.direction().returned())
+                    .printMissingPermissions(plan.direction().topics());
+        }
         if (change.dryRun()) {
             return plan.preview(confirmed).withFindings(findings);
         }

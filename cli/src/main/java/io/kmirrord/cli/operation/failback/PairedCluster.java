@@ -12,6 +12,7 @@ import io.kmirrord.cli.operation.PermissionCheck;
 import io.kmirrord.cli.plan.CheckPlan;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -36,6 +37,12 @@ public final class PairedCluster implements AutoCloseable {
     /** Returns a check of the permissions with which this cluster can mirror the topics of another. */
     public PermissionCheck permissionsToMirror(PairedCluster source, CheckPlan plan, Collection<String> topics) {
         return new PermissionCheck(call, plan, topics, endpoint, Optional.of(source.endpoint));
+    }
+
+    /** Prints the grants that the caller lacks on this cluster. */
+    void printMissingPermissions(Collection<String> topics) {
+        CheckPlan plan = new CheckPlan(call.mirror(), Map.of(), List.of(), List.of());
+        new PermissionCheck(call, plan, topics, endpoint, Optional.empty()).print();
     }
 
     /** Returns whether it has a state topic; a cluster on which no daemon has ever run has none. */

@@ -15,6 +15,7 @@ import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.CheckReport;
 import io.kmirrord.cli.report.MirrorReport;
+import io.kmirrord.cli.report.PermissionReport;
 import io.kmirrord.cli.report.ReadinessReport;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.Finding;
@@ -78,6 +79,7 @@ record CheckRun(Invocation call, Destination destination, Duration timeout) {
                             .orElse(ReadinessItem.of(obstacle.orElse(Risk.NO_COORDINATOR))));
         }
         items.put(Precaution.SOURCE, ReadinessItem.of(source.isOk() ? Risk.NONE : Risk.SOURCE_UNUSABLE));
+        items.put(Precaution.PERMISSIONS, permissions(source.permissions()));
         items.put(
                 Precaution.REHEARSAL,
                 running
@@ -101,6 +103,17 @@ record CheckRun(Invocation call, Destination destination, Duration timeout) {
                             + Texts.some(older.stream().map(String::valueOf).toList()));
         }
         return new CheckReport(call.mirror(), source.results(), readiness, source.permissions(), strict);
+    }
+
+    private static ReadinessItem permissions(PermissionReport report) {
+        // Candidates come with an untested role, or with a daemon that the rehearsal reports.
+        List<String> roles = report.grants()
+                .filter(grant -> grant.need() != PermissionReport.Need.CANDIDATE)
+                .map(grant -> grant.role().text())
+                .toList();
+        return roles.isEmpty()
+                ? ReadinessItem.ifAny(Risk.PERMISSIONS_UNTESTED, List.of(), report.untested())
+                : ReadinessItem.of(Risk.PERMISSIONS_MISSING, List.of(), roles);
     }
 
     private Optional<Risk> unserved() {

@@ -13,6 +13,10 @@ import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.OffsetSpec;
 import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
+import io.kmirrord.statemachine.permission.Feature;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.statemachine.permission.Scope;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.ClientSettings;
@@ -26,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -159,7 +164,12 @@ public final class Journal {
 
     private NoAnswerException failed(String what, Throwable reason) {
         String remedy = reason instanceof AuthorizationException
-                ? "; grant CREATE, READ, WRITE and DELETE on the topic to the daemons' principal"
+                ? "; "
+                        + Permission.grants(
+                                        Scope.of(List.of(), List.of(), Set.of(Feature.CONSISTENT_FAILOVER)),
+                                        Role.DAEMON)
+                                .get(0)
+                                .advice(Role.DAEMON)
                 : "";
         if (reason instanceof PolicyViolationException && what.equals("created")) {
             remedy =

@@ -14,6 +14,8 @@ import io.kmirrord.protocol.FetchedPartition;
 import io.kmirrord.protocol.OffsetSpec;
 import io.kmirrord.protocol.PartitionLeader;
 import io.kmirrord.protocol.WireClient;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
@@ -125,10 +127,12 @@ public final class LogScanner implements AutoCloseable {
     }
 
     static NoAnswerException failed(String cluster, Object subject, Errors error) {
+        String topic = subject instanceof TopicPartition partition ? partition.topic() : subject.toString();
+        String advice = cluster.equals(SourceLogs.SOURCE)
+                ? Permission.READ_TRANSACTION_LOG.on(topic).advice(Role.MIRROR)
+                : Permission.READ_JOURNALS.on(topic).advice(Role.DAEMON);
         return new NoAnswerException(cluster + " returned " + error + " for " + subject
-                + (error == Errors.TOPIC_AUTHORIZATION_FAILED
-                        ? "; grant READ on the topic to the daemons' principal on " + cluster
-                        : ""));
+                + (error == Errors.TOPIC_AUTHORIZATION_FAILED ? "; " + advice : ""));
     }
 
     /** Returns whether nothing is missing between an offset and the end of the batch that was read at that offset. */

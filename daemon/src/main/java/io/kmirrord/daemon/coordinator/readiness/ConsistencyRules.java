@@ -6,7 +6,12 @@ import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
 import io.kmirrord.statemachine.assessment.Risk;
-import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.statemachine.permission.Feature;
+import io.kmirrord.statemachine.permission.Grant;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Resource;
+import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.statemachine.permission.Scope;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.OrderSetting;
 import io.kmirrord.statetopic.OrderAdvice;
@@ -104,19 +109,12 @@ record ConsistencyRules(Reads reads, Set<String> transactional) {
     }
 
     private List<Step> sourceGrants() {
-        return unlessGranted(
-                Place.SOURCE,
-                "__transaction_state",
-                "--operation Read --topic __transaction_state --topic __consumer_offsets");
+        return unlessGranted(Place.SOURCE, Role.MIRROR);
     }
 
     /** DELETE is added only to group patterns that have an ACL: the first ACL on a resource can lock out other principals. */
     private List<Step> destinationGrants() {
-        List<Step> grants = new ArrayList<>(
-                unlessGranted(
-                        Place.DESTINATION,
-                        "__mirror_journal.",
-                        "--operation Create --operation Read --operation Write --operation Delete --resource-pattern-type prefixed --topic __mirror_journal."));
+        List<Step> grants = new ArrayList<>(unlessGranted(Place.DESTINATION, Role.DAEMON));
         List<AclBinding> own = ownAcls(Place.DESTINATION);
         for (AclBinding acl : own) {
             if (acl.pattern().resourceType() == ResourceType.GROUP
@@ -127,22 +125,32 @@ record ConsistencyRules(Reads reads, Set<String> transactional) {
                 grants.add(ToolCommands.grant(
                         Place.DESTINATION,
                         acl.entry().principal(),
-                        "--operation Delete"
-                                + (acl.pattern().patternType() == PatternType.PREFIXED
-                                        ? " --resource-pattern-type prefixed"
-                                        : "")
-                                + " --group " + Commands.word(acl.pattern().name())));
+                        List.of(Permission.DELETE_GROUPS.on(new Resource(
+                                Resource.Type.GROUP,
+                                acl.pattern().name(),
+                                acl.pattern().patternType() == PatternType.PREFIXED)))));
             }
         }
         return grants;
     }
 
-    private List<Step> unlessGranted(Place place, String topic, String options) {
+    private List<Step> unlessGranted(Place place, Role role) {
         List<AclBinding> own = ownAcls(place);
-        return own.isEmpty()
-                        || own.stream().anyMatch(acl -> acl.pattern().name().equals(topic))
+        Scope added = Scope.of(List.of(), List.of(), Set.of(Feature.CONSISTENT_FAILOVER));
+        List<Grant> missing = Permission.grants(added, role).stream()
+                .filter(grant -> !own.isEmpty()
+                        && grant.operations().stream()
+                                .anyMatch(operation -> own.stream()
+                                        .noneMatch(acl -> acl.pattern()
+                                                        .name()
+                                                        .equals(grant.resource().name())
+                                                && (acl.entry().operation() == AclOperation.ALL
+                                                        || acl.entry().operation()
+                                                                == AclOperation.valueOf(operation.name())))))
+                .toList();
+        return missing.isEmpty()
                 ? List.of()
-                : List.of(ToolCommands.grant(place, own.get(0).entry().principal(), options));
+                : List.of(ToolCommands.grant(place, own.get(0).entry().principal(), missing));
     }
 
     /** Returns none if they are unknown. Once the setting is enabled, the source check and the health name a missing permission. */

@@ -135,7 +135,7 @@ public final class ReadinessJob {
 
     private ReadinessItem rule(Precaution item, Reads reads, ConsumerRules consumers) {
         return switch (item) {
-            case HEALTH, SOURCE, REHEARSAL, STANDBY ->
+            case HEALTH, SOURCE, REHEARSAL, PERMISSIONS, STANDBY ->
                 throw new IllegalArgumentException("the coordinator does not evaluate " + item.word());
             case TOPICS -> new ForgottenTopics(reads).item();
             case CONFIGS -> new ConfigRules(reads, replicas).configs();

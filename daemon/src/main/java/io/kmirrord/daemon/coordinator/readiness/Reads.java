@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.readiness;
 
+import static io.kmirrord.statemachine.permission.Permission.DESCRIBE_CLUSTER;
+import static io.kmirrord.statemachine.permission.Permission.DESCRIBE_CLUSTER_CONFIGS;
+
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
@@ -20,6 +23,7 @@ import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
 import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.brokers.BrokerConfig;
+import io.kmirrord.statemachine.permission.Grant;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
@@ -49,17 +53,25 @@ final class Reads {
 
     /** The permission that a request needs. */
     enum Permission {
-        CLUSTER("DESCRIBE on the cluster", "--operation Describe --cluster"),
-        CLUSTER_CONFIGS("DESCRIBE_CONFIGS on the cluster", "--operation DescribeConfigs --cluster"),
-        TOPICS("READ and DESCRIBE_CONFIGS on the topics", ""),
-        GROUPS("DESCRIBE on the groups", "");
+        CLUSTER(DESCRIBE_CLUSTER.onCluster()),
+        CLUSTER_CONFIGS(DESCRIBE_CLUSTER_CONFIGS.onCluster()),
+        /** For this one and the next, the check of permissions has the names and prints the grants. */
+        TOPICS("READ and DESCRIBE_CONFIGS on the topics"),
+        GROUPS("DESCRIBE on the groups");
 
         private final String text;
-        private final String options;
 
-        Permission(String text, String options) {
+        @SuppressWarnings("ImmutableEnumChecker") // A record with an unmodifiable set.
+        private final Optional<Grant> grant;
+
+        Permission(Grant grant) {
+            this.text = grant.text();
+            this.grant = Optional.of(grant);
+        }
+
+        Permission(String text) {
             this.text = text;
-            this.options = options;
+            this.grant = Optional.empty();
         }
     }
 
@@ -176,8 +188,7 @@ final class Reads {
 
     MissingEvidenceException denied(Place place, Permission permission) {
         List<Step> grant = principal(place)
-                .filter(name -> !permission.options.isEmpty())
-                .map(name -> ToolCommands.grant(place, name, permission.options))
+                .flatMap(name -> permission.grant.map(needed -> ToolCommands.grant(place, name, List.of(needed))))
                 .stream()
                 .toList();
         return new MissingEvidenceException(ReadinessItem.of(

@@ -3,12 +3,27 @@ package io.kmirrord.daemon.coordinator.readiness;
 
 import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
+import io.kmirrord.statemachine.permission.Grant;
 import io.kmirrord.statemachine.settings.Commands;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** Writes commands of Kafka's tools for a POSIX shell. The names in them come from the source, so each is quoted as needed. Pure. */
 final class ToolCommands {
     private ToolCommands() {}
 
+    /** Returns one command for grants that differ only in the names of their resources. */
+    static Step grant(Place place, String principal, List<Grant> grants) {
+        return new Step(
+                place,
+                "kafka-acls.sh --add " + grants.get(0).options(principal)
+                        + grants.stream()
+                                .skip(1)
+                                .map(grant -> " " + grant.resource().options())
+                                .collect(Collectors.joining()));
+    }
+
+    /** Grants an application's ACL, which the table of permissions does not have. */
     static Step grant(Place place, String principal, String options) {
         return new Step(place, "kafka-acls.sh --add --allow-principal " + Commands.word(principal) + " " + options);
     }

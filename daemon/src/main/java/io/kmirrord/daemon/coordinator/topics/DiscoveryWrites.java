@@ -12,6 +12,7 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import io.kmirrord.statemachine.RefusalCode;
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -120,7 +121,7 @@ record DiscoveryWrites(
             }
             return check instanceof NodeCheck.Fine ? null : notYet;
         } catch (NoAnswerException e) {
-            return notYet + ": " + DaemonsPrincipal.refusal(e.reason(), "DESCRIBE on the cluster");
+            return notYet + ": " + DaemonsPrincipal.refusal(e.reason(), Permission.DESCRIBE_CLUSTER.onCluster());
         }
     }
 
@@ -145,7 +146,8 @@ record DiscoveryWrites(
                                 topic,
                                 new Clauses(
                                         "cannot increase the partition count to " + partitions + ": "
-                                                + DaemonsPrincipal.refusal(e.reason(), "ALTER on topic " + topic),
+                                                + DaemonsPrincipal.refusal(
+                                                        e.reason(), Permission.ALTER_TOPICS.on(topic)),
                                         "")));
             }
         });

@@ -11,6 +11,8 @@ import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.decision.ProducerIdRange;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.Plural;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -123,9 +125,8 @@ record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expi
         if (report.undrained().values().stream().anyMatch(why -> why.unauthorized())) {
             throw new RefusedException(
                     RefusalCode.PRODUCER_IDS_UNAUTHORIZED,
-                    "the daemons' principal is not authorized to request producer ids: " + report.text()
-                            + ". Grant it IdempotentWrite on the cluster with kafka-acls --add --allow-principal User:NAME"
-                            + " --operation IdempotentWrite --cluster, then retry the start");
+                    "the daemons' principal is not authorized to request producer ids: " + report.text() + "; "
+                            + Permission.IDEMPOTENT_WRITE.onCluster().advice(Role.DAEMON) + ", then retry the start");
         }
         if (!report.undrained().isEmpty()) {
             boolean untilDown = down.toDrain(nodes.allDown(), sameRange).brokers().stream()

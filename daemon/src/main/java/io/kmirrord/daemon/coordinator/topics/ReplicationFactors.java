@@ -7,6 +7,7 @@ import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import io.kmirrord.protocol.ClusterMetadata;
+import io.kmirrord.statemachine.permission.Permission;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -53,7 +54,9 @@ public final class ReplicationFactors {
             LOG.warn(
                     "mirror {}: new topics get the destination's default.replication.factor, which cannot be read: {}",
                     calls.mirror(),
-                    DaemonsPrincipal.refusal(e.reason(), "DESCRIBE_CONFIGS on the cluster"));
+                    DaemonsPrincipal.named(
+                            DaemonsPrincipal.refusal(e.reason(), Permission.DESCRIBE_CLUSTER_CONFIGS.onCluster()),
+                            calls.parts().writer()));
             return OptionalInt.empty();
         }
     }

@@ -13,7 +13,10 @@ import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.RetentionConfigs;
 import io.kmirrord.daemon.sync.configs.TimestampConfigs;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.ConfigSettings;
+import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.util.HashMap;
@@ -47,6 +50,9 @@ record SourceConfigs(
         TopicConfigs here = here(calls);
         Map<String, String> defaults = here == null ? Map.of() : here.inherited();
         boolean follows = calls.state().readOwn(view -> RetentionConfigs.areFollowedBy(view, calls.mirror()));
+        TopicNames naming = calls.facts()
+                .map(facts -> TopicNames.of(facts.definition().config()))
+                .orElse(TopicNames.SAME);
         RetentionNotes notes = new RetentionNotes(settings, defaults);
         Set<String> names = topics.stream().map(SourceTopic::name).collect(Collectors.toSet());
         Map<String, ConfigAnswer> answers = Map.of();
@@ -65,7 +71,7 @@ record SourceConfigs(
                 configs.put(name, own);
                 notes.add(name, answer.configs(), own);
             } else {
-                failed.put(name, "its configs cannot be read on the source: " + why(answer, problem));
+                failed.put(name, "its configs cannot be read on the source: " + why(naming, name, answer, problem));
             }
         }
         return new SourceConfigs(configs, failed, notes.text(), Map.of());
@@ -113,9 +119,12 @@ record SourceConfigs(
         });
     }
 
-    private static String why(@Nullable ConfigAnswer answer, String problem) {
-        return answer == null || answer.refusal() == null
-                ? problem
-                : answer.refusal().text() + "; grant DESCRIBE_CONFIGS on the source topic to the mirror's principal";
+    private static String why(TopicNames names, String topic, @Nullable ConfigAnswer answer, String problem) {
+        if (answer == null || answer.refusal() == null) {
+            return problem;
+        }
+        String onSource = names.source(topic).orElse(topic);
+        return answer.refusal().text() + "; "
+                + Permission.DESCRIBE_TOPIC_CONFIGS.on(onSource).advice(Role.MIRROR);
     }
 }

@@ -19,6 +19,7 @@ import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.RaisedRetention;
 import io.kmirrord.statemachine.RefusalCode;
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.SettingsException;
@@ -253,7 +254,7 @@ public final class StartJob {
                 throw new RefusedException(
                         RefusalCode.DESTINATION_UNAUTHORIZED,
                         "cannot list the destination's nodes: "
-                                + DaemonsPrincipal.refusal(e.reason(), "DESCRIBE on the cluster"));
+                                + DaemonsPrincipal.refusal(e.reason(), Permission.DESCRIBE_CLUSTER.onCluster()));
             }
             throw e;
         }

@@ -10,6 +10,8 @@ import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.ConfigRefusal;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.decision.EpochBlocks;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.ConfigSettings;
 import io.kmirrord.statemachine.view.Clauses;
 import java.util.List;
@@ -114,7 +116,7 @@ final class TopicCheck {
                                         RefusalCode.DESTINATION_UNAUTHORIZED,
                                         topic,
                                         "cannot be described on the destination: " + why)
-                                .advising("grant DESCRIBE on it to the daemons' principal, or exclude it")));
+                                .advising(Permission.READ_TOPICS.on(topic).advice(Role.DAEMON) + ", or exclude it")));
         return refused;
     }
 
@@ -139,6 +141,6 @@ final class TopicCheck {
                                 RefusalCode.DESTINATION_UNAUTHORIZED,
                                 "the configs of topic '" + topic + "' cannot be read on the destination: "
                                         + refusal.text())
-                        .advising("grant DESCRIBE_CONFIGS on it to the daemons' principal");
+                        .advising(Permission.DESCRIBE_TOPIC_CONFIGS.on(topic).advice(Role.DAEMON));
     }
 }

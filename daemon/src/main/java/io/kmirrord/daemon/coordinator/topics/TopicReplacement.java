@@ -13,6 +13,8 @@ import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import io.kmirrord.daemon.sync.configs.ConfigChange;
 import io.kmirrord.daemon.sync.configs.ConfigRefusal;
 import io.kmirrord.statemachine.RefusalCode;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -170,7 +172,7 @@ record TopicReplacement(MirrorCalls calls) {
                     failed.putAll(again);
                     LOG.info("mirror {}: deleted the empty topic {} (--replace-empty)", calls.mirror(), name);
                 } catch (NoAnswerException e) {
-                    String why = DaemonsPrincipal.refusal(e.reason(), "DELETE on topic " + name);
+                    String why = DaemonsPrincipal.refusal(e.reason(), Permission.DELETE_TOPICS.on(name));
                     kept.put(name, kept(name, "it cannot be deleted: " + why));
                 }
             });
@@ -209,8 +211,8 @@ record TopicReplacement(MirrorCalls calls) {
                     name,
                     kept(
                             name,
-                            "its writes cannot be blocked: " + refusal.text()
-                                    + "; the daemons' principal needs ALTER_CONFIGS on it"));
+                            "its writes cannot be blocked: " + refusal.text() + "; "
+                                    + Permission.ALTER_TOPIC_CONFIGS.on(name).advice(Role.DAEMON)));
         });
         return undo;
     }

@@ -13,6 +13,7 @@ import io.kmirrord.daemon.sync.groups.Brokers;
 import io.kmirrord.daemon.sync.groups.NetworkBrokers;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.MirrorReports;
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
@@ -86,8 +87,8 @@ public final class DiskWatch implements AutoCloseable {
             } catch (LeaseEnded e) {
                 break;
             } catch (RuntimeException e) {
-                String why =
-                        DaemonsPrincipal.named(DaemonsPrincipal.refusal(e, "DESCRIBE on the cluster"), parts.writer());
+                String why = DaemonsPrincipal.named(
+                        DaemonsPrincipal.refusal(e, Permission.DESCRIBE_CLUSTER.onCluster()), parts.writer());
                 if (!why.equals(logged)) {
                     LOG.warn("cannot check the brokers' free disk space; retrying: {}", why);
                     logged = why;

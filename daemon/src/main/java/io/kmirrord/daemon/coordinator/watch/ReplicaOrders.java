@@ -5,6 +5,7 @@ import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatMonitor;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.sync.DaemonsPrincipal;
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.ReplicaOrder;
 import io.kmirrord.statemachine.view.StatePartitions;
@@ -192,7 +193,8 @@ public final class ReplicaOrders {
             LOG.warn(
                     "failed to {}: {}",
                     action,
-                    DaemonsPrincipal.named(DaemonsPrincipal.refusal(failure, "ALTER on the cluster"), parts.writer()));
+                    DaemonsPrincipal.named(
+                            DaemonsPrincipal.refusal(failure, Permission.ALTER_CLUSTER.onCluster()), parts.writer()));
         }
     }
 }

@@ -3,6 +3,8 @@ package io.kmirrord.daemon.sync.acls;
 
 import io.kmirrord.daemon.source.profile.SourcePolicy;
 import io.kmirrord.statemachine.assessment.SyncReason;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.Skipped;
 import org.apache.kafka.common.acl.AclBinding;
@@ -96,7 +98,7 @@ final class AclNotes {
         return all(
                 SyncReason.USERS_UNREADABLE,
                 (atSource ? "the source's users" : "the destination's users") + " cannot be read: " + text
-                        + "; grant DESCRIBE" + " on the cluster to " + principal(atSource)
+                        + "; " + toList(atSource)
                         + ", or unknown principals are not reported");
     }
 
@@ -112,8 +114,7 @@ final class AclNotes {
             case DENIED ->
                 all(
                         atSource ? SyncReason.SOURCE_UNAUTHORIZED : SyncReason.DESTINATION_UNAUTHORIZED,
-                        "the ACLs of " + side + " cannot be read: " + refusal.text()
-                                + "; grant DESCRIBE on the cluster to " + principal(atSource));
+                        "the ACLs of " + side + " cannot be read: " + refusal.text() + "; " + toList(atSource));
             default -> all(SyncReason.UNSUPPORTED, "the ACLs of " + side + " cannot be read: " + refusal.text());
         };
     }
@@ -121,12 +122,12 @@ final class AclNotes {
     static Skipped notAlterable(String text) {
         return all(
                 SyncReason.DESTINATION_UNAUTHORIZED,
-                "ACLs cannot be changed on the destination: " + text + "; grant ALTER on the cluster to "
-                        + principal(false));
+                "ACLs cannot be changed on the destination: " + text + "; "
+                        + Permission.ALTER_CLUSTER.onCluster().advice(Role.DAEMON));
     }
 
-    private static String principal(boolean atSource) {
-        return atSource ? "the mirror's principal on the source" : "the daemons' principal";
+    private static String toList(boolean atSource) {
+        return Permission.DESCRIBE_CLUSTER.onCluster().advice(atSource ? Role.MIRROR : Role.DAEMON);
     }
 
     private static Skipped acl(AclBinding acl, SyncReason reason, String text) {

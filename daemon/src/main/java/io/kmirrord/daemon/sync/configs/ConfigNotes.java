@@ -2,6 +2,9 @@
 package io.kmirrord.daemon.sync.configs;
 
 import io.kmirrord.statemachine.assessment.SyncReason;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.Skipped;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -106,13 +109,18 @@ final class ConfigNotes {
                         + " old for that: its partitions become FAILED. Upgrade all nodes, or stop the topic");
     }
 
-    static Skipped notReadableThere(String topic, ConfigRefusal refusal) {
+    static Skipped notReadableThere(String topic, TopicNames names, ConfigRefusal refusal) {
         boolean denied = refusal.kind() == ConfigRefusal.Kind.DENIED;
         return topic(
                 topic,
                 denied ? SyncReason.SOURCE_UNAUTHORIZED : SyncReason.UNREADABLE,
                 "its configs cannot be read on the source: " + refusal.text()
-                        + (denied ? "; grant DESCRIBE_CONFIGS on the source topic to the mirror's principal" : ""));
+                        + (denied
+                                ? "; "
+                                        + Permission.DESCRIBE_TOPIC_CONFIGS
+                                                .on(names.source(topic).orElse(topic))
+                                                .advice(Role.MIRROR)
+                                : ""));
     }
 
     static Skipped notReadable(String topic, ConfigRefusal refusal) {
@@ -121,15 +129,20 @@ final class ConfigNotes {
                 topic,
                 denied ? SyncReason.DESTINATION_UNAUTHORIZED : SyncReason.UNREADABLE,
                 "its configs cannot be read on the destination: " + refusal.text()
-                        + (denied ? "; grant DESCRIBE_CONFIGS on the topic to the daemons' principal" : ""));
+                        + (denied
+                                ? "; "
+                                        + Permission.DESCRIBE_TOPIC_CONFIGS
+                                                .on(topic)
+                                                .advice(Role.DAEMON)
+                                : ""));
     }
 
     static Skipped notAlterable(String topic, String text) {
         return topic(
                 topic,
                 SyncReason.DESTINATION_UNAUTHORIZED,
-                "its configs cannot be changed on the destination: " + text
-                        + "; grant ALTER_CONFIGS on the topic to the daemons' principal");
+                "its configs cannot be changed on the destination: " + text + "; "
+                        + Permission.ALTER_TOPIC_CONFIGS.on(topic).advice(Role.DAEMON));
     }
 
     static Skipped notNow(String topic, String text) {

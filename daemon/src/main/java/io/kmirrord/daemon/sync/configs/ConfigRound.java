@@ -114,7 +114,7 @@ record ConfigRound(
             } else if (topic.memory().remoteStorage()) {
                 skipped.add(ConfigNotes.remoteStorage(name));
             } else if (denied != null && denied.kind() != ConfigRefusal.Kind.MISSING) {
-                skipped.add(ConfigNotes.notReadableThere(name, denied));
+                skipped.add(ConfigNotes.notReadableThere(name, settings.topicNames(), denied));
             } else if (local != null && there != null) {
                 ConfigSituation now = new ConfigSituation(
                         name,

@@ -6,6 +6,8 @@ import static io.kmirrord.daemon.shard.Calls.await;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.RemovalDelay;
 import io.kmirrord.statemachine.assessment.SyncReason;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statetopic.kafka.Problems;
@@ -168,7 +170,10 @@ public final class GroupConfigSync {
                 (denied ? SyncReason.SOURCE_UNAUTHORIZED : SyncReason.UNREADABLE).name(),
                 "cannot be read on the source: " + refusal.text()
                         + (denied
-                                ? "; grant DESCRIBE_CONFIGS on the group to the mirror's principal"
+                                ? "; "
+                                        + Permission.DESCRIBE_GROUP_CONFIGS
+                                                .on(group)
+                                                .advice(Role.MIRROR)
                                 : "; check the source's broker logs")
                         + OPT_OUT);
     }
@@ -181,7 +186,7 @@ public final class GroupConfigSync {
                 (denied ? SyncReason.DESTINATION_UNAUTHORIZED : SyncReason.INVALID_VALUE).name(),
                 "cannot be set on the destination: " + refusal.text()
                         + (denied
-                                ? "; grant DESCRIBE_CONFIGS and ALTER_CONFIGS on the group to the daemons' principal"
+                                ? "; " + Permission.ALTER_GROUP_CONFIGS.on(name).advice(Role.DAEMON)
                                 : "; use a value that both clusters accept")
                         + OPT_OUT);
     }

@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.diff.Difference;
 import io.kmirrord.statemachine.diff.Side;
 import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.diff.Unread;
+import io.kmirrord.statemachine.permission.Permission;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -94,7 +95,7 @@ public final class GroupConfigComparison {
                         side,
                         "the configs of " + UnreadTexts.shown(failed.keySet()) + " cannot be read on the " + side + ": "
                                 + why,
-                        "grant DESCRIBE_CONFIGS on the groups to " + UnreadTexts.principal(side)
+                        UnreadTexts.onMany(Permission.DESCRIBE_GROUP_CONFIGS, side)
                                 + ", or set groups.configs.sync.enabled=false"));
     }
 }

@@ -5,6 +5,9 @@ import io.kmirrord.daemon.sync.acls.AclRefusal;
 import io.kmirrord.statemachine.diff.Side;
 import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.diff.Unread;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Resource;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.Collection;
@@ -97,16 +100,25 @@ public final class UnreadTexts {
         };
     }
 
-    /** The permission that the request needs, according to Kafka's table of operations and resources. */
     private static String grant(Subject subject, Side side) {
-        String right = switch (subject) {
-            case TOPICS -> "DESCRIBE on the topics";
-            case CONFIGS -> "DESCRIBE_CONFIGS on the topics";
-            case GROUPS -> "DESCRIBE on the groups and their topics";
-            case QUOTAS -> "DESCRIBE_CONFIGS on CLUSTER";
-            case ACLS, USERS -> "DESCRIBE on CLUSTER";
+        return switch (subject) {
+            case TOPICS -> onMany(Permission.DESCRIBE_TOPICS, side);
+            case CONFIGS -> onMany(Permission.DESCRIBE_TOPIC_CONFIGS, side);
+            case GROUPS -> onMany(Permission.DESCRIBE_GROUPS, side);
+            case QUOTAS -> Permission.DESCRIBE_CLUSTER_CONFIGS.onCluster().advice(role(side));
+            case ACLS, USERS -> Permission.DESCRIBE_CLUSTER.onCluster().advice(role(side));
         };
-        return "grant " + right + " to " + principal(side);
+    }
+
+    /** Returns the advice for a permission that may be missing on many topics or groups. */
+    static String onMany(Permission permission, Side side) {
+        String resources = permission.target().type() == Resource.Type.GROUP ? "groups" : "topics";
+        return "grant " + permission.operation() + " on the " + resources + " to "
+                + role(side).text() + " on the " + side + ", with the commands that mirrorctl check prints";
+    }
+
+    private static Role role(Side side) {
+        return side == Side.SOURCE ? Role.MIRROR : Role.DAEMON;
     }
 
     static String principal(Side side) {

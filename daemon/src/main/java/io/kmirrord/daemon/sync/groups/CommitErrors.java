@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +27,6 @@ final class CommitErrors {
             Set.of(Errors.UNKNOWN_MEMBER_ID, Errors.ILLEGAL_GENERATION, Errors.REBALANCE_IN_PROGRESS);
 
     private static final Map<Errors, String> ADVICE = Map.of(
-            Errors.GROUP_AUTHORIZATION_FAILED,
-            "; grant the daemons' principal Read on the group",
-            Errors.TOPIC_AUTHORIZATION_FAILED,
-            "; grant the daemons' principal Read on the topic",
             Errors.OFFSET_METADATA_TOO_LARGE,
             "; raise offset.metadata.max.bytes on the destination brokers",
             Errors.UNKNOWN_SERVER_ERROR,
@@ -50,12 +48,12 @@ final class CommitErrors {
     }
 
     /** Returns the rejection for an error of a whole group. */
-    static CommitRefusal refusal(Errors error) {
-        return CommitRefusal.because(text("its offsets", error));
+    static CommitRefusal refusal(String group, Errors error) {
+        return CommitRefusal.because(text("its offsets", error, group, List.of()));
     }
 
     /** Returns the rejection for the errors of a group's topics; its offsets in other topics are committed. */
-    static CommitRefusal refusal(Map<String, Errors> topics) {
+    static CommitRefusal refusal(String group, Map<String, Errors> topics) {
         if (topics.values().stream().anyMatch(MEMBERS::contains)) {
             return CommitRefusal.MEMBERS;
         }
@@ -64,11 +62,23 @@ final class CommitErrors {
                 .forEach((topic, error) ->
                         byError.computeIfAbsent(error, key -> new ArrayList<>()).add(topic));
         return CommitRefusal.because(byError.entrySet().stream()
-                .map(one -> text("its offsets in " + String.join(", ", one.getValue()), one.getKey()))
+                .map(one -> text(
+                        "its offsets in " + String.join(", ", one.getValue()), one.getKey(), group, one.getValue()))
                 .collect(Collectors.joining(". ")));
     }
 
-    private static String text(String subject, Errors error) {
-        return subject + " were rejected by the destination: " + error.message() + ADVICE.getOrDefault(error, "");
+    private static String text(String subject, Errors error, String group, List<String> topics) {
+        String advice = switch (error) {
+            case GROUP_AUTHORIZATION_FAILED ->
+                "; " + Permission.READ_GROUPS.on(group).advice(Role.DAEMON);
+            case TOPIC_AUTHORIZATION_FAILED ->
+                "; "
+                        + topics.stream()
+                                .findFirst()
+                                .map(topic -> Permission.READ_TOPICS.on(topic).advice(Role.DAEMON))
+                                .orElse(Permission.READ_TOPICS.hint(Role.DAEMON));
+            default -> ADVICE.getOrDefault(error, "");
+        };
+        return subject + " were rejected by the destination: " + error.message() + advice;
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
+import io.kmirrord.statemachine.permission.Coverage;
+import io.kmirrord.statemachine.permission.Resource;
 import io.kmirrord.statemachine.settings.GroupSettings;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
@@ -12,8 +14,6 @@ import java.util.stream.Collectors;
 public final class GroupScope {
     /** Every group. */
     public static final GroupScope ALL = new GroupScope(new GroupSettings(List.of(".*"), List.of(), 0, false));
-
-    private static final String OPERATORS = "\\.^$()[]+?*{";
 
     private final TopicPatterns includes;
     private final TopicPatterns excludes;
@@ -57,23 +57,9 @@ public final class GroupScope {
     }
 
     private static String prefix(String pattern) {
-        if (pattern.indexOf('|') >= 0) {
-            return "";
-        }
-        StringBuilder prefix = new StringBuilder();
-        int next = 0;
-        while (next < pattern.length()) {
-            boolean escaped = pattern.startsWith("\\.", next) || pattern.startsWith("\\-", next);
-            if (!escaped && OPERATORS.indexOf(pattern.charAt(next)) >= 0) {
-                break;
-            }
-            int character = pattern.codePointAt(escaped ? next + 1 : next);
-            next += escaped ? 2 : Character.charCount(character);
-            boolean optional = next < pattern.length() && "?*{".indexOf(pattern.charAt(next)) >= 0;
-            if (!optional) {
-                prefix.appendCodePoint(character);
-            }
-        }
-        return prefix.toString();
+        List<Resource> covering = Coverage.of(Resource.Type.GROUP, pattern).resources();
+        return covering.size() > 1 || covering.get(0).isWildcard()
+                ? ""
+                : covering.get(0).name();
     }
 }

@@ -226,7 +226,7 @@ final class OffsetTransactions {
     private Map<String, Node> locate(List<String> groups, Map<String, CommitRefusal> refused) {
         Map<String, Node> found = new HashMap<>();
         retry(groups, RETRY_MS, pending -> find(CoordinatorType.GROUP, pending, found))
-                .forEach((group, error) -> refused.put(group, CommitErrors.refusal(error)));
+                .forEach((group, error) -> refused.put(group, CommitErrors.refusal(group, error)));
         return found;
     }
 
@@ -302,7 +302,7 @@ final class OffsetTransactions {
                 pending -> toCoordinator(
                         pending, this::addRequest, pending.size() == groups.size() ? connections : 1, new HashMap<>()));
         failed.values().stream().filter(CommitErrors::isRetriable).findFirst().ifPresent(this::fail);
-        failed.forEach((group, error) -> refused.put(group, CommitErrors.refusal(error)));
+        failed.forEach((group, error) -> refused.put(group, CommitErrors.refusal(group, error)));
     }
 
     private AbstractRequest.Builder<?> addRequest(String group) {
@@ -370,7 +370,9 @@ final class OffsetTransactions {
         });
         failed.forEach((group, error) -> {
             Map<String, Errors> rejected = topics.get(group);
-            refused.put(group, rejected == null ? CommitErrors.refusal(error) : CommitErrors.refusal(rejected));
+            refused.put(
+                    group,
+                    rejected == null ? CommitErrors.refusal(group, error) : CommitErrors.refusal(group, rejected));
         });
         unknown.retainAll(failed.keySet());
         return unknown;

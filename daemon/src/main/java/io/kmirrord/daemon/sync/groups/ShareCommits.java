@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
+import io.kmirrord.statemachine.permission.Grant;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.ArrayList;
@@ -54,7 +57,7 @@ public final class ShareCommits implements GroupCommits {
             offsets.forEach((partition, offset) -> starts.put(partition, offset.offset()));
             requests.put(group, admin.alterShareGroupOffsets(group, starts).all());
         });
-        return refusals(requests, "set", "Read on the group and on the topic");
+        return refusals(requests, "set", Permission.READ_GROUPS);
     }
 
     /** Removes the start offsets of the partitions' whole topics, as Kafka cannot remove fewer. */
@@ -65,32 +68,35 @@ public final class ShareCommits implements GroupCommits {
             Set<String> topics = partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet());
             requests.put(group, admin.deleteShareGroupOffsets(group, topics).all());
         });
-        return refusals(requests, "delete", "Delete on the group and Read on the topic");
+        return refusals(requests, "delete", Permission.DELETE_GROUPS);
     }
 
     private static CompletableFuture<Map<String, CommitRefusal>> refusals(
-            Map<String, KafkaFuture<Void>> requests, String verb, String permissions) {
+            Map<String, KafkaFuture<Void>> requests, String verb, Permission onGroup) {
         Map<String, CommitRefusal> refused = new ConcurrentHashMap<>();
         List<CompletableFuture<?>> all = new ArrayList<>();
         requests.forEach((group, request) -> all.add(Answers.future(request).handle((nothing, problem) -> {
             if (problem != null) {
-                refused.put(group, refusal(Problems.unwrap(problem), verb, permissions));
+                refused.put(group, refusal(Problems.unwrap(problem), verb, onGroup.on(group)));
             }
             return null;
         })));
         return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)).thenApply(nothing -> refused);
     }
 
-    private static CommitRefusal refusal(Throwable problem, String verb, String permissions) {
+    private static CommitRefusal refusal(Throwable problem, String verb, Grant onGroup) {
         return problem instanceof GroupNotEmptyException
                 ? CommitRefusal.MEMBERS
-                : CommitRefusal.because(text(problem, verb, permissions));
+                : CommitRefusal.because(text(problem, verb, onGroup));
     }
 
-    private static String text(Throwable problem, String verb, String permissions) {
+    private static String text(Throwable problem, String verb, Grant onGroup) {
         if (problem instanceof GroupAuthorizationException || problem instanceof TopicAuthorizationException) {
             return "the daemons' principal is not authorized to " + verb + " its start offsets: " + problem.getMessage()
-                    + "; grant it " + permissions;
+                    + "; "
+                    + (problem instanceof GroupAuthorizationException
+                            ? onGroup.advice(Role.DAEMON)
+                            : Permission.READ_TOPICS.hint(Role.DAEMON));
         }
         if (problem instanceof UnsupportedVersionException) {
             return "the destination does not support share groups: upgrade its brokers to 4.2 or later and its"

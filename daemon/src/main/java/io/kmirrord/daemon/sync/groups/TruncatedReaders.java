@@ -4,6 +4,9 @@ package io.kmirrord.daemon.sync.groups;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.sync.PartitionMaps;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Resource;
+import io.kmirrord.statemachine.permission.Role;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -59,7 +62,8 @@ public record TruncatedReaders(List<Reader> readers, List<String> unknown) {
         GroupList list = await(() -> cluster.list(GroupScope.ALL));
         unknown.addAll(list.problems());
         if (!list.hidden().isEmpty()) {
-            unknown.add("the destination may omit groups; grant the daemons' principal DESCRIBE on all groups");
+            unknown.add("the destination may omit groups; "
+                    + Permission.DESCRIBE_ALL_GROUPS.on(Resource.WILDCARD).advice(Role.DAEMON));
         }
         Set<String> groups = GroupScope.ALL.of(list);
         Set<String> active = groups.stream()

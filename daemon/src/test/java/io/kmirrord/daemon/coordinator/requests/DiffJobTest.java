@@ -22,6 +22,8 @@ import io.kmirrord.statemachine.diff.Difference;
 import io.kmirrord.statemachine.diff.Side;
 import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.diff.Unread;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -182,8 +184,8 @@ final class DiffJobTest {
         source.fakeAcls().refuse(new AclRefusal(AclRefusal.Kind.DENIED, "not you"));
         assertThat(compare("acls").unread())
                 .extracting(Unread::side, Unread::remedy)
-                .containsExactly(
-                        tuple(Side.SOURCE, "grant DESCRIBE on CLUSTER to the mirror's principal on the source"));
+                .containsExactly(tuple(
+                        Side.SOURCE, Permission.DESCRIBE_CLUSTER.onCluster().advice(Role.MIRROR)));
     }
 
     @Test
@@ -242,16 +244,19 @@ final class DiffJobTest {
                         tuple(
                                 "configs",
                                 Side.SOURCE,
-                                "grant DESCRIBE_CONFIGS on the topics to the mirror's principal on the source"),
+                                "grant DESCRIBE_CONFIGS on the topics to the mirror's principal on the source, with the commands that mirrorctl check prints"),
                         tuple(
                                 "groups",
                                 Side.SOURCE,
-                                "grant DESCRIBE on the groups and their topics to the mirror's principal on the source"),
+                                "grant DESCRIBE on the groups to the mirror's principal on the source, with the commands that mirrorctl check prints"),
                         tuple(
                                 "quotas",
                                 Side.SOURCE,
-                                "grant DESCRIBE_CONFIGS on CLUSTER to the mirror's principal on the source"),
-                        tuple("users", Side.DESTINATION, "grant DESCRIBE on CLUSTER to the daemons' principal"));
+                                Permission.DESCRIBE_CLUSTER_CONFIGS.onCluster().advice(Role.MIRROR)),
+                        tuple(
+                                "users",
+                                Side.DESTINATION,
+                                Permission.DESCRIBE_CLUSTER.onCluster().advice(Role.DAEMON)));
         assertThat(names(answer, Subject.TOPICS)).containsExactly("a");
     }
 

@@ -4,6 +4,8 @@ package io.kmirrord.daemon.sync.acls;
 import static io.kmirrord.daemon.fake.FakeAcls.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.List;
 import java.util.Set;
@@ -50,9 +52,9 @@ final class AclUsersTest {
     void aMissingPermissionIsNamed() {
         assertThat(AclUsers.notes(WANTED, users("a"), DENIED))
                 .extracting(Skipped::text)
-                .containsExactly(
-                        "the destination's users cannot be read: no; grant DESCRIBE on the cluster to the daemons'"
-                                + " principal, or unknown principals are not reported");
+                .containsExactly("the destination's users cannot be read: no; "
+                        + Permission.DESCRIBE_CLUSTER.onCluster().advice(Role.DAEMON)
+                        + ", or unknown principals are not reported");
         assertThat(AclUsers.notes(WANTED, DENIED, users("a")).get(0).text())
                 .contains("the source's users cannot be read")
                 .contains("the mirror's principal on the source");

@@ -243,7 +243,9 @@ final class ConfigSyncTest {
         List<Skipped> skipped = round();
         assertThat(reasons(skipped)).containsExactly("a SOURCE_UNAUTHORIZED");
         assertThat(skipped.get(0).text())
-                .contains("grant DESCRIBE_CONFIGS on the source topic to the mirror's principal");
+                .contains(
+                        "grant DESCRIBE_CONFIGS on topic a to the mirror's principal on the source",
+                        "--operation DescribeConfigs --topic a`");
         assertThat(here.own("b")).containsKey("segment.bytes");
         source.refuse("a", new ConfigRefusal(ConfigRefusal.Kind.INVALID, "UnknownServerException"));
         assertThat(reasons(round())).containsExactly("a UNREADABLE");

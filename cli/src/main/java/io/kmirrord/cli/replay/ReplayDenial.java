@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.replay;
+
+import io.kmirrord.statemachine.permission.Grant;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Target;
+import io.kmirrord.statetopic.kafka.Denials;
+import io.kmirrord.statetopic.kafka.Problems;
+import io.kmirrord.statetopic.permission.Authorizer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.AuthorizationException;
+
+/**
+ * Explains an authorization error of a replay, for which Kafka names no operation, and only the first missing permission. Blocks.
+ *
+ * @param original the topic whose records were lost, and {@code target} the one that receives them, both on {@code cluster}
+ */
+record ReplayDenial(Authorizer authorizer, TargetCluster cluster, String original, String target) {
+    String explain(AuthorizationException error) {
+        List<Grant> needed = new ArrayList<>(
+                List.of(Permission.READ_TOPICS.on(original), Permission.DESCRIBE_TOPIC_CONFIGS.on(original)));
+        if (target.equals(original)) {
+            needed.add(Permission.WRITE_TOPICS.on(original));
+        } else {
+            Stream.of(Permission.values())
+                    .filter(permission -> permission.target() == Target.RECOVERED_TOPICS)
+                    .forEach(permission -> needed.add(permission.on(target)));
+        }
+        try {
+            needed.retainAll(
+                    authorizer.denied(cluster.properties(), Set.copyOf(needed)).orElse(Set.of()));
+        } catch (KafkaException e) {
+            return error.getMessage() + " The permissions on " + cluster.name() + " could not be tested: "
+                    + Problems.text(e);
+        }
+        if (needed.size() > 1) {
+            // Few replays add partitions, so another permission is the likely cause.
+            needed.remove(Permission.ALTER_RECOVERED.on(target));
+        }
+        return needed.isEmpty()
+                ? error.getMessage() + " Grant the recovery role of docs/deploy/security.md on both clusters"
+                : "denied on " + cluster.name() + ": " + Denials.needs(cluster.properties(), Grant.least(needed))
+                        + ", or run the command as a principal with the recovery role";
+    }
+}
