@@ -115,7 +115,7 @@ final class ReadinessIT {
         soon().until(() -> openItems() == 9);
         follow(first);
         soon().untilAsserted(() -> assertThat(run("mirrorctl --cluster east check west --strict"))
-                .contains("ok: 7 topics, 1 broker", "Ready for a disaster: 21 ready"));
+                .contains("ok: 7 topics, 1 broker", "Ready for a disaster: 22 ready"));
         soon().untilAsserted(() ->
                 assertThat(run("mirrorctl --cluster east describe west")).doesNotContain("Not ready for a disaster"));
         assertThat(openItems()).isZero();

@@ -81,6 +81,14 @@ public enum Risk {
             Status.OPEN,
             "groups commit without joining, as Flink does, and could skip new records",
             "leave an offset gap, or set failover.offset.gap=0 if they store no offsets outside Kafka"),
+    MARK_DELIVERED(
+            Status.OPEN,
+            "these clients would deliver the mark of a stop to their applications as a message",
+            "list their topics in unmarked.topics, or have the applications skip the key 00 00 00 07"),
+    MARK_DELIVERED_WITH_GAP(
+            Status.OPEN,
+            "these clients would deliver the mark of a stop to their applications as a message",
+            "have the applications skip the key 00 00 00 07, or list the topics in unmarked.topics if they need no offset gap"),
     GROUP_ON_BOTH(
             Status.OPEN,
             "groups run on both clusters, so the sync could make them skip records",

@@ -37,7 +37,8 @@ public enum Capability {
     ACL_WRITE_SCOPE("AclWriteScope", "0.7.0"),
     BROKER_SETTINGS_ITEM("BrokerSettings", "0.7.0"),
     PERMISSION_CHECK("PermissionCheck", "0.7.0"),
-    STANDBY_ALERT("StandbyAlert", "0.7.0");
+    STANDBY_ALERT("StandbyAlert", "0.7.0"),
+    MARK_ITEM("MarkItem", "0.7.0");
 
     private final String listed;
     private final String release;

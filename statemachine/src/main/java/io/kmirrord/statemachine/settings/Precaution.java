@@ -25,6 +25,7 @@ public enum Precaution {
     BROKER_SETTINGS(Capability.BROKER_SETTINGS_ITEM),
     STATE_LOGS(Capability.READINESS),
     OFFSET_GAP(Capability.READINESS),
+    MARK(Capability.MARK_ITEM),
     GROUPS(Capability.READINESS),
     MIN_ISR(Capability.READINESS),
     AUTO_CREATE(Capability.READINESS),

@@ -11,7 +11,6 @@ import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.operation.SourceCheckRequest;
 import io.kmirrord.cli.plan.CheckPlan;
 import io.kmirrord.cli.plan.Patterns;
-import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.CheckReport;
 import io.kmirrord.cli.report.MirrorReport;
@@ -29,7 +28,6 @@ import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -95,13 +93,7 @@ record CheckRun(Invocation call, Destination destination, Duration timeout) {
         Precaution.dismissed(plan.config()).forEach(item -> items.put(item, ReadinessItem.of(Risk.ACCEPTED)));
         ReadinessReport readiness =
                 ReadinessReport.of(call.mirror(), items, outage).withDismissedKeys(plan.config());
-        List<Integer> older = destination.read(view -> DaemonSupport.nodesWithout(
-                view, Capability.OFFSET_GAP, call.clock().millis()));
-        if (readiness.command() != null && !older.isEmpty()) {
-            call.note(
-                    "warning: before you apply the settings, upgrade the daemons on these nodes, which would stop replicating at an unknown setting: "
-                            + Texts.some(older.stream().map(String::valueOf).toList()));
-        }
+
         return new CheckReport(call.mirror(), source.results(), readiness, source.permissions(), strict);
     }
 

@@ -53,7 +53,7 @@ final class ConsumerRules {
     }
 
     /** Includes a gap that this report suggests, so that its side effects are shown together with it. */
-    private long gap() {
+    long gap() {
         return reads.facts
                 .gap()
                 .orElseGet(() -> !Precaution.dismissed(reads.facts.config()).contains(Precaution.OFFSET_GAP)
@@ -68,21 +68,28 @@ final class ConsumerRules {
         List<String> found = new ArrayList<>();
         List<String> unread = new ArrayList<>();
         for (String name : new GapConflicts(reads.facts.settings(), gap()).undecided(reads.facts.running())) {
-            DestinationAccess.Topic topic = reads.topics().get(name);
-            Optional<TopicConfigs> configs = reads.configs(name);
-            if (topic == null || configs.isEmpty()) {
+            Optional<Boolean> stateLog = isStateLog(name);
+            if (stateLog.isEmpty()) {
                 unread.add(name);
-                continue;
-            }
-            Map<String, String> effective = new HashMap<>(configs.get().inherited());
-            effective.putAll(configs.get().own());
-            if (GapConflicts.isStateLog(topic.partitions().size(), effective)) {
+            } else if (stateLog.get()) {
                 found.add(name);
             }
         }
         return found.isEmpty()
                 ? ReadinessItem.ifAny(Risk.DESTINATION_UNREAD, unread, List.of())
                 : ReadinessItem.of(Risk.STATE_LOG_WITHOUT_GAP, found, List.of());
+    }
+
+    /** Returns whether a running topic looks like a state log; empty if it cannot be read. */
+    Optional<Boolean> isStateLog(String name) {
+        DestinationAccess.Topic topic = reads.topics().get(name);
+        Optional<TopicConfigs> configs = reads.configs(name);
+        if (topic == null || configs.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, String> effective = new HashMap<>(configs.get().inherited());
+        effective.putAll(configs.get().own());
+        return Optional.of(GapConflicts.isStateLog(topic.partitions().size(), effective));
     }
 
     ReadinessItem changelogs() {

@@ -147,6 +147,7 @@ public final class ReadinessJob {
             case QUOTAS -> new AccountRules(reads).quotas();
             case STATE_LOGS -> consumers.stateLogs();
             case OFFSET_GAP -> consumers.offsetGap();
+            case MARK -> new MarkReaders(reads, consumers).item();
             case GROUPS -> consumers.groups();
             case CHANGELOGS -> consumers.changelogs();
             case MIN_ISR -> new ClusterRules(reads).minInSync();

@@ -13,6 +13,7 @@ import io.kmirrord.daemon.sync.acls.AclRefusal;
 import io.kmirrord.daemon.sync.configs.ReplicaDrift;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupList;
+import io.kmirrord.daemon.sync.groups.GroupMember;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
@@ -137,6 +138,7 @@ final class ReadinessJobTest {
                         "users",
                         "broker-settings",
                         "offset-gap",
+                        "mark",
                         "min-isr",
                         "quotas",
                         "failback",
@@ -271,6 +273,70 @@ final class ReadinessJobTest {
         expect(Precaution.STATE_LOGS, Risk.STATE_LOG_WITHOUT_GAP, "orders");
         set(Map.of("unmarked.topics", "orders"));
         expect(Precaution.STATE_LOGS, Risk.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shop@host-1 (github.com/segmentio/kafka-go), kafka-go",
+        "kafka-python-2.0.2, kafka-python",
+        "kafka-python-1.4.7, kafka-python",
+        "kafka-python-2.0.2-dev, kafka-python"
+    })
+    void aClientThatDeliversTheMarkIsOpenUntilItsTopicsAreUnmarked(String clientId, String library) {
+        topic("clicks", Desired.MIRRORING);
+        set(Map.of("unmarked.topics", "views-.*"));
+        source.fake().kind("shop", GroupList.Kind.ACTIVE);
+        source.fake().commit("shop", new TopicPartition("clicks", 0), new CommittedOffset(1, 0, ""));
+        source.fake().join("shop");
+        source.fake()
+                .member(
+                        "shop",
+                        new GroupMember("rdkafka", Set.of()),
+                        new GroupMember(
+                                clientId,
+                                Set.of(new TopicPartition("orders", 0), new TopicPartition("unmirrored", 0))));
+        ReadinessItem item = expect(Precaution.MARK, Risk.MARK_DELIVERED, "clicks", "orders");
+        assertThat(item.others().names()).containsExactly(library + " in group shop");
+        assertThat(item.settings()).isEqualTo(Map.of("unmarked.topics", "views-.*,clicks,orders"));
+        set(item.settings());
+        expect(Precaution.MARK, Risk.NONE);
+    }
+
+    private void readOrders(String clientId) {
+        source.fake().kind("shop", GroupList.Kind.ACTIVE);
+        source.fake().member("shop", new GroupMember(clientId, Set.of(new TopicPartition("orders", 0))));
+    }
+
+    @Test
+    void otherClientsAndStateLogsNeedNoSetting() {
+        for (String clientId :
+                List.of("kafka-python-2.0.6", "kafka-python-2.1.0", "kafka-python-10.0.0", "sarama", "")) {
+            readOrders(clientId);
+            expect(Precaution.MARK, Risk.NONE);
+        }
+        readOrders("kafka-python-2.0.2");
+        site.configs.set("orders", "cleanup.policy", "compact");
+        expect(Precaution.MARK, Risk.NONE);
+        set(Map.of("unmarked.state.logs", "false"));
+        expect(Precaution.MARK, Risk.MARK_DELIVERED, "orders");
+    }
+
+    @Test
+    void theOperatorChoosesBetweenAnOffsetGapAndOmittingTheMark() {
+        readOrders("kafka-python-2.0.2");
+        set(Map.of("failover.offset.gap", "1000"));
+        ReadinessItem item = expect(Precaution.MARK, Risk.MARK_DELIVERED_WITH_GAP, "orders");
+        assertThat(item.settings()).isEmpty();
+        assertThat(item.steps())
+                .extracting(ReadinessItem.Step::text)
+                .containsExactly("mirrorctl config m --set unmarked.topics=orders");
+    }
+
+    @Test
+    void theClientsOfAGroupThatCannotBeDescribedAreUnknown() {
+        source.fake().kind("shop", GroupList.Kind.ACTIVE);
+        source.fake().deny("shop");
+        expect(Precaution.MARK, Risk.SOURCE_DENIED);
     }
 
     @Test
