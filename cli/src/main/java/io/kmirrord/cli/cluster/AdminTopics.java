@@ -169,6 +169,11 @@ final class AdminTopics implements TopicLookup {
         return TopicConfigs.read(admin, topics);
     }
 
+    @Override
+    public Map<String, Map<String, String>> ownConfigs(Collection<String> topics) {
+        return TopicConfigs.own(admin, topics);
+    }
+
     private static DestinationTopic facts(TopicDescription topic) {
         var leaders = topic.partitions().stream().map(AdminTopics::leader).toList();
         return new DestinationTopic(

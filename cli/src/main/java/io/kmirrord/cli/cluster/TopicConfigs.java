@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
@@ -16,7 +17,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the effective configs of destination topics. */
+/** Reads the configs of destination topics. */
 final class TopicConfigs {
     private static final Logger LOG = LoggerFactory.getLogger(TopicConfigs.class);
     /** Short, because it is needed while brokers are down. */
@@ -28,6 +29,16 @@ final class TopicConfigs {
 
     /** See {@link TopicLookup#configs}. */
     static Map<String, Map<String, String>> read(Admin admin, Collection<String> topics) {
+        return read(admin, topics, entry -> true);
+    }
+
+    /** See {@link TopicLookup#ownConfigs}. */
+    static Map<String, Map<String, String>> own(Admin admin, Collection<String> topics) {
+        return read(admin, topics, entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG);
+    }
+
+    private static Map<String, Map<String, String>> read(
+            Admin admin, Collection<String> topics, Predicate<ConfigEntry> wanted) {
         List<ConfigResource> resources = topics.stream()
                 .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
                 .toList();
@@ -44,7 +55,7 @@ final class TopicConfigs {
                 found.put(
                         response.getKey().name(),
                         response.getValue().get().entries().stream()
-                                .filter(entry -> entry.value() != null)
+                                .filter(entry -> entry.value() != null && wanted.test(entry))
                                 .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)));
             } catch (ExecutionException e) {
                 LOG.debug(

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Finds the salvages of a mirror whose records a failover lost, and that no replay has recovered. Needs neither the files nor the peer. Immutable. */
@@ -79,8 +80,23 @@ public final class UnreplayedSalvages {
      * @param peerName of the mirror's source; empty to use the name of its profile
      */
     public List<LostRecordsReport> reports(Collection<String> ids, Optional<String> peerName) {
+        return reports(ids, "mirrorctl", peerName);
+    }
+
+    /** Returns the commands for some topics, on a cluster that need not be the one of this command. */
+    public List<LostRecordsReport> reportsOf(
+            Predicate<String> topics, Optional<String> cluster, Optional<String> peerName) {
+        return reports(
+                ids().stream().filter(id -> topics.test(salvage(id).topic())).toList(),
+                "mirrorctl"
+                        + cluster.map(name -> " --cluster " + Commands.word(name))
+                                .orElse(""),
+                peerName);
+    }
+
+    private List<LostRecordsReport> reports(Collection<String> ids, String program, Optional<String> peerName) {
         String option = " --peer " + Commands.word(peerName.orElse(peer));
-        String replay = "mirrorctl salvage replay " + mirror;
+        String replay = program + " salvage replay " + mirror;
         Map<Boolean, List<String>> byDefault =
                 ids.stream().collect(Collectors.partitioningBy(id -> history.isOfLastFailback(salvage(id))));
         List<LostRecordsReport> reports = new ArrayList<>();

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.kmirrord.cli.facts.Directions;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.facts.Observation;
+import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.Assessment;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Health;
@@ -26,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -42,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param notSynced groups, configs and the like that are not synced, and why; a sample for each reason if there are many
  * @param notSyncedCounts the total counts by reason
  * @param stages the one with the most urgent step first; empty unless {@link #withStages} has added them
+ * @param followUps only {@code describe} reads them
  * @param assessment of {@code evidence}
  * @param partial whether the mirror has other topics than those of {@code evidence}
  */
@@ -61,7 +64,8 @@ import org.jspecify.annotations.Nullable;
     "health",
     "findings",
     "recoveryPointAgeMs",
-    "stages"
+    "stages",
+    "followUps"
 })
 public record MirrorReport(
         String mirror,
@@ -76,9 +80,12 @@ public record MirrorReport(
         List<Skipped> notSynced,
         Map<String, Integer> notSyncedCounts,
         List<StageReport> stages,
+        FollowUps followUps,
         @JsonIgnore Evidence evidence,
         @JsonIgnore Assessment assessment,
         @JsonIgnore boolean partial) {
+    private static final long CAUGHT_UP_MS = 15_000;
+
     /**
      * Builds the report from an observation.
      *
@@ -114,13 +121,14 @@ public record MirrorReport(
                 syncs.stream().flatMap(report -> report.skipped().stream()).toList(),
                 StateView.counts(syncs),
                 List.of(),
+                FollowUps.NONE,
                 evidence,
                 Assessment.of(evidence, seen.heartbeats().nowMs()),
                 reports.size() < facts.topics().size());
     }
 
-    /** Returns a copy with the stages of its topics. */
-    public MirrorReport withStages(Directions directions) {
+    /** Returns a copy with the stages of its topics, and what remains to be done after them. */
+    public MirrorReport withStages(Directions directions, FollowUps open) {
         return new MirrorReport(
                 mirror,
                 revision,
@@ -134,9 +142,21 @@ public record MirrorReport(
                 notSynced,
                 notSyncedCounts,
                 new StageText(this, directions).stages(),
+                open,
                 evidence,
                 assessment,
                 partial);
+    }
+
+    /** Returns the topics of which every partition replicates, and has had all of the source's records within the last 15 s. */
+    public Set<String> caughtUp() {
+        Predicate<PartitionReport> level = one ->
+                one.state().equals(StateName.MIRRORING.name()) && one.lagMs() != null && one.lagMs() < CAUGHT_UP_MS;
+        return topics.stream()
+                .filter(topic -> !topic.partitions().isEmpty()
+                        && topic.partitions().stream().allMatch(level))
+                .map(TopicReport::topic)
+                .collect(Collectors.toSet());
     }
 
     FindingReport.About about() {
@@ -217,6 +237,7 @@ public record MirrorReport(
                 skipped,
                 Map.of(),
                 stages,
+                followUps,
                 about,
                 about.equals(evidence) ? assessment : Assessment.of(about, 0),
                 partial || about.partitions().size() < evidence.partitions().size());

@@ -73,6 +73,7 @@ final class MirrorText {
         screen.causes(rows, false);
         screen.paragraph(screen.some(gaps()));
         screen.paragraph(screen.some(held()));
+        screen.paragraph(screen.some(mirror.followUps().texts()));
         screen.paragraph(notSynced(detailed));
         screen.paragraph(ReadinessReport.reminder(mirror).stream().toList());
         mirror.stages()
@@ -97,7 +98,13 @@ final class MirrorText {
                     + " --all` shows all details and remedies");
         }
         steps.addAll(steps(step -> !step.isOptional()));
-        if (steps.isEmpty() && mirror.health() == Health.HEALTHY) {
+        boolean idle = steps.isEmpty() && mirror.health() == Health.HEALTHY;
+        if (!Verdict.isSourceDown(mirror)) {
+            mirror.followUps().steps().stream()
+                    .limit(all ? Long.MAX_VALUE : Screen.SOME)
+                    .forEach(steps::add);
+        }
+        if (idle) {
             steps.addAll(steps(TopicStage.Step::isOptional));
         }
         return steps;

@@ -115,7 +115,10 @@ final class DrillTest {
     @Test
     void afterAPartialDrillOfAConsistentMirrorOnlyItsTopicsFailOverPlainly() {
         VerbFixture.upgradeDaemons(cluster, 0);
-        run(ExitCode.OK, "config west --set consistent.failover=true");
+        Map<String, String> config = Map.of("source.profile", "west", "consistent.failover", "true");
+        cluster.state.seed(new StateRecord(
+                new RecordKey.Mirror("west", view.revision("west") + 1, "daemon"),
+                new RecordValue.Mirror(config, PATTERNS, List.of(), PATTERNS, "west-id", 1, false, 1, 0)));
         run(ExitCode.OK, "failover west --drill --topics users");
         loseSource();
         assertThat(run(ExitCode.OK, "end-drill west --yes").replaceAll("\\s+", " "))

@@ -7,6 +7,7 @@ import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.ConfigRefusal;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.statemachine.Position;
+import io.kmirrord.statemachine.view.CleanerConfigs;
 import io.kmirrord.statemachine.view.TombstoneHistory;
 import java.util.HashMap;
 import java.util.Map;
@@ -101,7 +102,7 @@ final class TombstonesTest {
     private static long afterFailover(long uncleanedMs, long offset) {
         TombstoneHistory raised = WAS_SHORT
                 .observed(LONG::get, CONTACT + 5_000)
-                .with(new TombstoneHistory.AfterStop(1, CONTACT + uncleanedMs, true), NOW);
+                .with(new TombstoneHistory.AfterStop(1, CONTACT + uncleanedMs, true, CleanerConfigs.NONE), NOW);
         ReverseMirrors.StopEvidence stop =
                 new ReverseMirrors.StopEvidence(new Position("west", 0, 10, 9, CONTACT), raised);
         return TombstoneDeadline.of(

@@ -40,14 +40,14 @@ final class ConsistentSiteIT {
     static void start() throws Exception {
         sites = UnevenSites.start(
                 CLUSTERS, UnevenSites.cluster(), UnevenSites.cluster().jvmOption(Breakpoint.JVM_OPTION));
-        for (String topic : List.of("debits", "credits", "ledger", "stock", "jobs")) {
+        for (String topic : List.of("debits", "credits", "ledger", "stock", "parts", "jobs")) {
             Records.create(sites.east().cluster(), topic, 1, 1);
         }
         commit("first", "debits", "credits");
         commit("first", "ledger");
         commit("first", "stock");
         UnevenSites.write(sites.east(), JOBS, 0, "a", "b", "c");
-        Map.of("bank", "debits,credits", "ledger", "ledger", "stock", "stock", "jobs", "jobs")
+        Map.of("bank", "debits,credits", "ledger", "ledger", "stock", "stock,parts", "jobs", "jobs")
                 .forEach((mirror, topics) -> {
                     sites.run(
                             ExitCode.OK,
@@ -128,24 +128,33 @@ final class ConsistentSiteIT {
                     () -> assertThat(standby.start("workers", JOBS)).isOne());
             sites.run(ExitCode.OK, "west failover jobs --drill --yes");
             standby.set("workers", JOBS, 3);
+            sites.run(ExitCode.OK, "west failover stock --topics parts --drill --yes");
+            send(sites.west(), "parts", "test");
             sites.west().cluster().node(3).stop();
             sites.east().cluster().node(1).kill();
 
             assertThat(sites.run(ExitCode.OK, "west end-drill ledger --yes"))
                     .contains("failover ledger", "without --consistent");
             sites.run(ExitCode.OK, "west end-drill jobs --yes");
+            String plain = "`mirrorctl --cluster west failover stock --topics parts`";
+            assertThat(sites.run(ExitCode.OK, "west end-drill stock --yes"))
+                    .containsIgnoringWhitespaces("failover stock --consistent --exclude parts`", plain);
             sites.run(ExitCode.OK, "west failover bank --consistent --confirm-loss 2 --yes");
             assertThat(sites.run(ExitCode.PARTIAL, "west failover --source east --consistent --yes"))
                     .containsPattern("ledger +consistent +FAILED")
-                    .containsPattern("stock +consistent +done")
+                    .containsPattern("stock +consistent +INCOMPLETE")
+                    .containsIgnoringWhitespaces("still read-only: parts", plain)
                     .containsPattern("jobs +plain +done");
+            sites.run(ExitCode.OK, "west failover stock --consistent --exclude parts --yes");
+            sites.run(ExitCode.OK, "west failover stock --topics parts --yes");
             sites.run(ExitCode.OK, "west failover ledger --yes");
             sites.run(ExitCode.OK, "west failover --source east --consistent --yes");
             assertThat(standby.start("workers", JOBS)).isOne();
         }
-        for (String topic : List.of("debits", "credits", "ledger", "stock")) {
+        for (String topic : List.of("debits", "credits", "ledger", "stock", "parts")) {
             send(sites.west(), topic, "moved");
         }
+        assertThat(values("parts")).containsExactly("moved");
         assertThat(values("ledger")).containsExactly("first", "decided", "moved");
         assertThat(values("debits"))
                 .isEqualTo(values("credits"))

@@ -40,6 +40,7 @@ import io.kmirrord.statemachine.codec.Decoded;
 import io.kmirrord.statemachine.codec.ReadinessCodec;
 import io.kmirrord.statemachine.codec.StateCodec;
 import io.kmirrord.statemachine.settings.Precaution;
+import io.kmirrord.statemachine.view.CleanerConfigs;
 import io.kmirrord.statemachine.view.DrillEnd;
 import io.kmirrord.statemachine.view.DrillOffsets;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -389,7 +390,7 @@ final class StoredFormatsTest {
                         9_000,
                         List.of(new TombstoneHistory.Period(1_000, 3_000)),
                         3_500,
-                        new TombstoneHistory.AfterStop(17, 2_000, true),
+                        new TombstoneHistory.AfterStop(17, 2_000, true, CleanerConfigs.NONE),
                         4_000));
     }
 

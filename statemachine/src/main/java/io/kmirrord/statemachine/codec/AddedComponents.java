@@ -17,6 +17,7 @@ import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.verify.CopyDifference;
 import io.kmirrord.statemachine.verify.VerifyPass;
 import io.kmirrord.statemachine.view.BridgeCondition;
+import io.kmirrord.statemachine.view.CleanerConfigs;
 import io.kmirrord.statemachine.view.ConfigDrift;
 import io.kmirrord.statemachine.view.ConfigOrigins;
 import io.kmirrord.statemachine.view.Coordinated;
@@ -30,6 +31,7 @@ import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.RpoReport;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.SyncedGroup;
+import io.kmirrord.statemachine.view.TombstoneHistory;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -78,6 +80,7 @@ final class AddedComponents {
             new Added(Memory.class, "continuity", Continuity.NONE),
             new Added(Memory.class, "mayStartOver", false),
             new Added(Position.class, "lastBatch", ""),
+            new Added(TombstoneHistory.AfterStop.class, "configs", CleanerConfigs.NONE),
             new Added(RecordValue.Salvage.class, "origin", SalvageOrigin.NONE),
             // Not stored if null.
             new Added(DrillEnd.class, "rewind", null),

@@ -49,8 +49,9 @@ public record TombstoneHistory(
      *
      * @param uncleanedMs the last time at which no cleaner had reached a record written after the stop; 0 if none is known
      * @param cleaned whether one has since
+     * @param configs see {@link CleanerConfigs#of}
      */
-    public record AfterStop(long generation, long uncleanedMs, boolean cleaned) {}
+    public record AfterStop(long generation, long uncleanedMs, boolean cleaned, CleanerConfigs configs) {}
 
     public TombstoneHistory {
         earlier = List.copyOf(earlier);

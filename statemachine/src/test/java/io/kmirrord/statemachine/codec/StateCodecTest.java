@@ -26,6 +26,7 @@ import io.kmirrord.statemachine.decision.PlannedCut;
 import io.kmirrord.statemachine.verify.CopyDifference;
 import io.kmirrord.statemachine.verify.VerifyPass;
 import io.kmirrord.statemachine.view.Acl;
+import io.kmirrord.statemachine.view.CleanerConfigs;
 import io.kmirrord.statemachine.view.ConfigDrift;
 import io.kmirrord.statemachine.view.ConfigOrigins;
 import io.kmirrord.statemachine.view.CutOwed;
@@ -306,7 +307,11 @@ final class StateCodecTest {
                                 9_000,
                                 List.of(new TombstoneHistory.Period(1_000, 3_000)),
                                 3_500,
-                                new TombstoneHistory.AfterStop(17, 2_000, true),
+                                new TombstoneHistory.AfterStop(
+                                        17,
+                                        2_000,
+                                        true,
+                                        new CleanerConfigs(Map.of("delete.retention.ms", "1000"), 2_000)),
                                 4_000)),
                 new StateRecord(
                         new RecordKey.RpoLimit("west", "orders"), new RpoLimit(new UUID(1, 2), 17, 5, 60_000, 0, true)),

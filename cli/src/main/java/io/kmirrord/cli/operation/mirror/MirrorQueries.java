@@ -2,11 +2,13 @@
 package io.kmirrord.cli.operation.mirror;
 
 import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.Directions;
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.report.CheckReport;
 import io.kmirrord.cli.report.DescribeReport;
+import io.kmirrord.cli.report.FollowUps;
 import io.kmirrord.cli.report.LagReport;
 import io.kmirrord.cli.report.ListReport;
 import io.kmirrord.cli.report.MirrorReport;
@@ -14,6 +16,7 @@ import io.kmirrord.cli.report.RpoLimitsReport;
 import io.kmirrord.cli.report.SwitchoverReport;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,17 +35,23 @@ public record MirrorQueries(Invocation call) {
     public DescribeReport describe(
             Destination destination, Optional<String> mirror, TopicPatterns patterns, boolean onlyFailed) {
         Heartbeats heartbeats = call.heartbeats(destination);
-        List<MirrorReport> mirrors =
-                withStages(destination, Snapshot.of(destination, mirror, patterns, heartbeats)).stream()
-                        .map(one -> onlyFailed ? one.onlyFailed() : one)
-                        .toList();
+        DirectionReader reader = new DirectionReader(call, destination);
+        List<MirrorReport> mirrors = new ArrayList<>();
+        try (FollowUpReader followUps = new FollowUpReader(call, destination)) {
+            for (MirrorReport one : Snapshot.of(destination, mirror, patterns, heartbeats)) {
+                Directions directions = reader.of(one);
+                MirrorReport staged =
+                        one.withStages(directions, followUps.of(one, directions, Snapshot.wanted(patterns)));
+                mirrors.add(onlyFailed ? staged.onlyFailed() : staged);
+            }
+        }
         return DescribeReport.of(mirrors, heartbeats, destination.warnings(), destination.read(SwitchoverReport::of));
     }
 
     private List<MirrorReport> withStages(Destination destination, List<MirrorReport> mirrors) {
         DirectionReader directions = new DirectionReader(call, destination);
         return mirrors.stream()
-                .map(mirror -> mirror.withStages(directions.of(mirror)))
+                .map(mirror -> mirror.withStages(directions.of(mirror), FollowUps.NONE))
                 .toList();
     }
 

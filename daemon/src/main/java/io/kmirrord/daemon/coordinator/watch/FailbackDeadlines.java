@@ -16,6 +16,7 @@ import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.MirrorReports;
+import io.kmirrord.statemachine.view.CleanerConfigs;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -72,7 +73,11 @@ public final class FailbackDeadlines {
         volatile boolean failedBack;
     }
 
-    private record Stop(StateView.DesiredTopic desired, Map<Integer, Recorded> partitions, TombstoneHistory history) {
+    private record Stop(
+            StateView.DesiredTopic desired,
+            Map<Integer, Recorded> partitions,
+            TombstoneHistory history,
+            CleanerConfigs configs) {
         long contactMs() {
             return Recorded.earliestContactMs(partitions.values());
         }
@@ -114,8 +119,13 @@ public final class FailbackDeadlines {
 
     private List<Stop> stops(StateView view, Map<String, StateView.DesiredTopic> topics) {
         Map<String, Stop> stops = new HashMap<>();
-        topics.forEach((name, topic) ->
-                stops.put(name, new Stop(topic, new HashMap<>(), TombstoneHistory.afterStop(view, topic))));
+        topics.forEach((name, topic) -> stops.put(
+                name,
+                new Stop(
+                        topic,
+                        new HashMap<>(),
+                        TombstoneHistory.afterStop(view, topic),
+                        CleanerConfigs.of(view, topic))));
         PresentStates.recorded(view, calls.mirror(), topics)
                 .forEach((partition, state) -> Objects.requireNonNull(stops.get(partition.topic()))
                         .partitions()
@@ -157,6 +167,13 @@ public final class FailbackDeadlines {
         long retentionMs = history.lowestMs(recordedMs);
         boolean raised = retentionMs < history.retentionMs();
         boolean recent = now - watch.uncleanedMs < Math.min(retentionMs / 20, 6 * SLOW_MS);
+        if (before != null && !before.configs().equals(stop.configs())) {
+            // A failover has taken a drill over, or an older daemon has written the record.
+            return history.with(
+                    new TombstoneHistory.AfterStop(
+                            before.generation(), before.uncleanedMs(), before.cleaned(), stop.configs()),
+                    now);
+        }
         if (before != null && (before.cleaned() || (recent && !raised))) {
             return history;
         }
@@ -166,7 +183,9 @@ public final class FailbackDeadlines {
         boolean advanced = watch.uncleanedMs - recordedMs > (raised ? 0 : Math.max(retentionMs / 8, 6 * SLOW_MS));
         return before == null || cleaned || advanced
                 ? history.with(
-                        new TombstoneHistory.AfterStop(stop.desired().generation(), watch.uncleanedMs, cleaned), now)
+                        new TombstoneHistory.AfterStop(
+                                stop.desired().generation(), watch.uncleanedMs, cleaned, stop.configs()),
+                        now)
                 : history;
     }
 
