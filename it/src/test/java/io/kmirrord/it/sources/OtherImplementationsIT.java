@@ -201,7 +201,7 @@ final class OtherImplementationsIT {
 
         for (String topic : List.of("withheld", "plain")) {
             Console plan = run("plan promote gaps --topics " + topic);
-            assertThat(plan.out() + plan.err()).contains("behind the source");
+            assertThat(plan.out() + plan.err()).containsPattern("Not replicated: [12] record");
         }
         HIDDEN.clear();
         awaitEnd("withheld", 5);
@@ -212,7 +212,7 @@ final class OtherImplementationsIT {
         await().atMost(SOON).pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> {
             Console plan = run("plan promote gaps --topics " + topic);
             assertThat(plan.exitCode()).as(plan.out() + plan.err()).isEqualTo(ExitCode.OK);
-            assertThat(plan.out()).doesNotContain("blocked");
+            assertThat(plan.out()).doesNotContain("blocked").containsPattern("Not replicated: (0|no|nothing)\\b");
         });
     }
 }
