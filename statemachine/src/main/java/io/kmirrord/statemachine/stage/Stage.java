@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.stage;
 
-/** Where a topic is between its two clusters. Both clusters give a topic the same stage. The names are in JSON output. */
+/** The position of a topic between its two clusters. Both clusters give a topic the same stage. The names are in JSON output. */
 public enum Stage {
     /** The source is active, and no move has reversed the direction. */
     MIRRORING,

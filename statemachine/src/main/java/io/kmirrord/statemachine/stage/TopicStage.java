@@ -29,14 +29,14 @@ public record TopicStage(
         DESTINATION
     }
 
-    /** Whether the other cluster mirrors the active one. The names are in JSON output. */
+    /** The state of the active cluster's standby. The names are in JSON output. */
     public enum Standby {
         PRESENT,
         ABSENT,
         UNKNOWN
     }
 
-    /** What this cluster knows of the mirror's source. */
+    /** This cluster's contact with the mirror's source. */
     public enum Contact {
         /** Its state topic was read, or it has none. */
         READ,
