@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a daemon supports and the daemons of earlier releases do not. A daemon lists every capability in its heartbeat, and
+ * A feature of the daemon that earlier releases lack. A daemon lists every capability in its heartbeat, and
  * {@code DaemonSupport} evaluates that list. The listed strings are a released format.
  */
 public enum Capability {
