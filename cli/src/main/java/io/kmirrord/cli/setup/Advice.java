@@ -48,6 +48,14 @@ record Advice(Site site, Layout layout, Passwords passwords) {
                     + ". If another tool manages the ACLs, repeat this command with `--set " + Site.ACL_SYNC
                     + "=false`.");
         }
+        if (site.source().mayAllowEveryone()
+                && !site.source().brokers().configs().isEmpty()
+                && !site.destination().mayAllowEveryone()
+                && !site.grants(site.destination()).isEmpty()) {
+            notes.add("Applications that use " + options.source() + " without ACLs need their own on "
+                    + options.destination() + ". The grants close the mirrored topics on that cluster, even with "
+                    + ClusterFacts.ALLOW_EVERYONE + ".");
+        }
         site.clusters().forEach(cluster -> security(cluster, notes));
         site.installed().forEach(cluster -> nodes(cluster, notes));
         return notes;

@@ -135,8 +135,7 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
         open(grants).forEach(resource -> lines.add("  " + Printable.line(resource.text())));
         lines.add(
                 "Kafka hides the value, so look it up in server.properties, and repeat this command with one more option:");
-        lines.add(
-                "  --allow-everyone=true   adds no first ACL. Those resources stay open to all principals, including ours.");
+        lines.add("  --allow-everyone=true   leaves those resources open to all principals, including kmirrord's.");
         lines.add("  --allow-everyone=false  adds all ACLs.");
         List<String> witnesses = resourcesOf(safe(grants))
                 .filter(resource -> !resources.own().contains(resource))

@@ -62,6 +62,7 @@ final class Inventory {
             Map.entry("salvage-show", REPORT + "SalvageRow"),
             Map.entry("sandbox", LAB + "sandbox.SandboxReport"),
             Map.entry("sandbox-down", LAB + "sandbox.DownCommand$Stopped"),
+            Map.entry("setup", "io.kmirrord.cli.setup.SetupReport"),
             Map.entry("state", REPORT + "StateReport"),
             Map.entry("sync", REPORT + "SyncNowReport"),
             Map.entry("verify", REPORT + "VerifyReport"),
