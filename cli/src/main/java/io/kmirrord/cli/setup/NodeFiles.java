@@ -70,10 +70,10 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout) {
             if { [ -e "$etc/main.properties" ] || [ -e %2$s ]; } && ! grep -qF %1$s "$settings"; then
                 stop "Nothing was changed: this node already runs kmirrord. Merge the files of $here into $settings and $etc by hand."
             fi
-            "${JAVA_HOME:+$JAVA_HOME/bin/}java" -jar "$bridge" check "$libs" "$here/bridge.properties"
             """;
 
     private static final String PREPARE_PACKAGES = """
+            "${JAVA_HOME:+$JAVA_HOME/bin/}java" -jar "$bridge" check "$libs" "$here/bridge.properties"
             install -C -m 0644 --backup=numbered "$here/bridge.properties" "$settings"
             if [ "$loaded" = false ]; then
                 install -D -m 0644 -t "$dropins" /usr/share/doc/kmirrord-bridge/kafka.service.d/kmirrord-bridge.conf
@@ -83,6 +83,7 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout) {
 
     private static final String PREPARE_ARCHIVES = """
             id kmirrord >/dev/null 2>&1 || useradd --system --user-group kmirrord
+            "${JAVA_HOME:+$JAVA_HOME/bin/}java" -jar "$bridge" check "$libs" "$here/bridge.properties"
             install -d -o "$broker" -g kmirrord -m 2750 /run/kmirrord-bridge
             install -C -m 0644 --backup=numbered "$here/bridge.properties" "$settings"
             echo "Recreate /run/kmirrord-bridge after each boot, and add this variable to the node's environment:"
