@@ -9,7 +9,6 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.Principal;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
@@ -125,12 +124,14 @@ final class SaslLogin {
 
     /** A broker would reject a token that expired during an outage of its issuer, which would look like wrong credentials. */
     private synchronized void requireCurrentToken(Subject subject) {
-        Optional<String> outage = loginHandler instanceof TokenLogin tokens ? tokens.outage() : Optional.empty();
-        long nowMs = System.currentTimeMillis();
-        if (outage.isPresent()
-                && subject.getPrivateCredentials(OAuthBearerToken.class).stream()
-                        .allMatch(token -> token.lifetimeMs() <= nowMs)) {
-            throw new WireException(ErrorCategory.RETRY, "the token has expired: " + outage.get(), null);
+        long expiredForMs = subject.getPrivateCredentials(OAuthBearerToken.class).stream()
+                .mapToLong(token -> System.currentTimeMillis() - token.lifetimeMs())
+                .min()
+                .orElse(-1);
+        if (expiredForMs >= 0 && loginHandler instanceof TokenLogin tokens) {
+            tokens.delay(expiredForMs).ifPresent(why -> {
+                throw new WireException(ErrorCategory.RETRY, "the token has expired: " + why, null);
+            });
         }
     }
 

@@ -27,10 +27,12 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class TokenLogin implements AuthenticateCallbackHandler {
     private static final String EXTENSION = "extension_";
+    /** Bounds the wait for a refresh that is far overdue, as after the host was suspended. */
+    private static final long MAX_DELAY_MS = 120_000;
 
     private final Map<String, String> extensions = new HashMap<>();
     private String origin = "";
-    private volatile boolean requesting;
+    private volatile boolean supplied;
     private volatile @Nullable String outage;
 
     /**
@@ -56,23 +58,27 @@ public abstract class TokenLogin implements AuthenticateCallbackHandler {
         return origin;
     }
 
-    /** Returns why there is no new token, if the reason is transient: the authorization server is unreachable, failing or slow. */
+    /** Returns why there is no new token, if the reason is transient: the authorization server is unreachable or failing. */
     final Optional<String> outage() {
-        return Optional.ofNullable(outage)
-                .or(() ->
-                        requesting ? Optional.of(withoutQuery("no token from " + origin + " yet")) : Optional.empty());
+        return Optional.ofNullable(outage);
+    }
+
+    /**
+     * As {@link #outage}, for a token that has expired. Its refresh may not have finished or even started: Kafka refreshes one login
+     * at a time, and the others also retry during an outage.
+     */
+    final Optional<String> delay(long expiredForMs) {
+        return outage().or(() -> supplied && expiredForMs < MAX_DELAY_MS
+                ? Optional.of(withoutQuery("no new token from " + origin + " yet"))
+                : Optional.empty());
     }
 
     @Override
     public final void handle(Callback[] callbacks) throws UnsupportedCallbackException {
         for (Callback callback : callbacks) {
             if (callback instanceof OAuthBearerTokenCallback wanted) {
-                requesting = true;
-                try {
-                    outage = supply(wanted);
-                } finally {
-                    requesting = false;
-                }
+                outage = supply(wanted);
+                supplied = wanted.token() != null;
             } else if (callback instanceof SaslExtensionsCallback wanted) {
                 wanted.extensions(new SaslExtensions(extensions));
             } else {

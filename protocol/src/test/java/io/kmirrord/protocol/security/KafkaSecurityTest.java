@@ -34,6 +34,7 @@ import org.apache.kafka.common.message.SaslHandshakeResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
+import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerRefreshingLogin;
 import org.apache.kafka.common.security.oauthbearer.internals.secured.BasicOAuthBearerToken;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -218,6 +219,18 @@ final class KafkaSecurityTest {
 
     @Test
     void aTokenThatExpiresDuringAnOutageOfItsIssuerIsNotSent() {
+        assertThat(expiredToken()).message().containsAnyOf("Connection refused", "no new token");
+    }
+
+    @Test
+    @SuppressWarnings("LockOnNonEnclosingClassLiteral") // Kafka holds this lock during each refresh.
+    void aTokenWhoseRefreshWaitsForThatOfAnotherLoginIsNotSent() {
+        synchronized (OAuthBearerRefreshingLogin.class) {
+            assertThat(expiredToken()).hasMessageContaining("no new token");
+        }
+    }
+
+    private static Throwable expiredToken() {
         Exchange accepting = broker(sent -> token(""));
         try (KafkaSecurity security = KafkaSecurity.of(Map.of(
                 "security.protocol",
@@ -233,10 +246,12 @@ final class KafkaSecurityTest {
                     .toCompletableFuture()
                     .join();
             assertThat(attempt.get()).isEmpty();
-            assertThat(Poll.some(Duration.ofSeconds(30), attempt).orElseThrow())
+            Throwable failure = Poll.some(Duration.ofSeconds(30), attempt).orElseThrow();
+            assertThat(failure)
                     .hasMessageStartingWith("the token has expired")
                     .isInstanceOfSatisfying(
                             WireException.class, e -> assertThat(e.category()).isEqualTo(ErrorCategory.RETRY));
+            return failure;
         }
     }
 }

@@ -70,6 +70,15 @@ public final class Problems {
                     what + ": " + failure.getMessage() + "; " + failure.remedy("the client's settings"),
                     failure);
         }
+        if (cause instanceof SaslAuthenticationException
+                && "OAUTHBEARER".equals(config.clientProperties().get("sasl.mechanism"))) {
+            // Kafka's clients repeat a rejection for some time after they have a new token.
+            return new StateTopicException(
+                    Reason.LOGIN_REFUSED,
+                    what + ": " + text(cause) + ". If this continues, check that the client can renew its token, and"
+                            + " that the brokers accept its issuer and audience",
+                    cause);
+        }
         if (cause instanceof AuthenticationException) {
             return new StateTopicException(
                     Reason.LOGIN_REFUSED,
