@@ -27,7 +27,8 @@ final class ArchitectureTest {
                     "org.slf4j",
                     "org.jspecify..",
                     "java..",
-                    "javax.net..");
+                    "javax.net..",
+                    "javax.security.auth..");
 
     @ArchTest
     static final ArchRule onlyTheCodecUsesJackson = noClasses()

@@ -27,6 +27,7 @@ final class ArchitectureTest {
                     "io.kmirrord.statemachine.permission",
                     "io.kmirrord.statemachine.verify",
                     "io.kmirrord.statemachine.settings",
+                    "io.kmirrord.statemachine.stage",
                     "io.kmirrord.statemachine.survey",
                     "java.util.regex",
                     "io.kmirrord.statemachine.view",

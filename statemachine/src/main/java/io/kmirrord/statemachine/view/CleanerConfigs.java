@@ -2,7 +2,6 @@
 package io.kmirrord.statemachine.view;
 
 import io.kmirrord.statemachine.Desired;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,7 @@ public record CleanerConfigs(Map<String, String> own, long atMs) {
             RATIO, 0.5, "max.compaction.lag.ms", (double) Long.MAX_VALUE, TombstoneHistory.RETENTION, 86_400_000.0);
 
     /** A value that is still raised after this time counts as intended, unless compaction is paused. */
-    private static final long REPORTED_MS = Duration.ofDays(30).toMillis();
+    private static final long REPORTED_MS = 30 * 86_400_000L;
 
     public CleanerConfigs {
         own = Map.copyOf(own);

@@ -2,7 +2,7 @@
 package io.kmirrord.statemachine.view;
 
 import io.kmirrord.statemachine.settings.Capability;
-import java.lang.module.ModuleDescriptor.Version;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -32,8 +32,13 @@ public final class DaemonSupport {
             return heartbeat.requests().contains(capability.listed());
         }
         Matcher release = RELEASE.matcher(heartbeat.daemonVersion());
-        return release.lookingAt()
-                && Version.parse(release.group()).compareTo(Version.parse(capability.release())) >= 0;
+        return release.lookingAt() && Arrays.compare(numbers(release.group()), numbers(capability.release())) >= 0;
+    }
+
+    private static int[] numbers(String release) {
+        return Arrays.stream(release.split("\\.", -1))
+                .mapToInt(Integer::parseInt)
+                .toArray();
     }
 
     /** Returns the nodes whose daemons lack a capability and have reported within the last hour, in ascending order. */

@@ -6,11 +6,10 @@ import io.kmirrord.statemachine.permission.MissingGrant;
 import io.kmirrord.statemachine.permission.Operation;
 import io.kmirrord.statemachine.permission.Resource;
 import io.kmirrord.statemachine.permission.Role;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +28,11 @@ public record PermissionOutcome(List<MissingGrant> missing, List<String> unteste
     private static final String SOURCE = "source";
     private static final int GRANT_FIELDS = 8;
 
+    /** Names can contain the separators, and the state topic stores only printable characters. */
+    private static final Pattern RESERVED = Pattern.compile("[^\\w.:=/*-]");
+
+    private static final Pattern ESCAPED = Pattern.compile("%([0-9a-f]{1,6});");
+
     public PermissionOutcome {
         missing = List.copyOf(missing);
         untested = List.copyOf(untested);
@@ -39,10 +43,13 @@ public record PermissionOutcome(List<MissingGrant> missing, List<String> unteste
         List<MissingGrant> missing = new ArrayList<>();
         List<String> untested = new ArrayList<>();
         String source = "";
-        for (String entry : SourceProblem.parse(stored).problem().split(" ", -1)) {
+        String entries = SourceProblem.parse(stored).problem();
+        for (String entry : entries.split(" ", -1)) {
             try {
                 List<String> fields = Stream.of(entry.split(",", -1))
-                        .map(field -> URLDecoder.decode(field, StandardCharsets.UTF_8))
+                        .map(field -> ESCAPED.matcher(field)
+                                .replaceAll(code -> Matcher.quoteReplacement(
+                                        Character.toString(Integer.parseInt(code.group(1), 16)))))
                         .toList();
                 switch (fields.get(0)) {
                     case GRANT -> missing.add(grant(fields));
@@ -96,7 +103,8 @@ public record PermissionOutcome(List<MissingGrant> missing, List<String> unteste
 
     private static String entry(Object... fields) {
         return Stream.of(fields)
-                .map(field -> URLEncoder.encode(field.toString(), StandardCharsets.UTF_8))
+                .map(field -> RESERVED.matcher(field.toString())
+                        .replaceAll(one -> "%" + Integer.toHexString(one.group().codePointAt(0)) + ";"))
                 .collect(Collectors.joining(","));
     }
 }
