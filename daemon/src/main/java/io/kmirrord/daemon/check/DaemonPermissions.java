@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.CommonClientConfigs;
-import org.apache.kafka.common.KafkaException;
 
 /** Tests every permission that this daemon needs for a mirror, on both clusters. Thread-safe; blocks. */
 public record DaemonPermissions(StateTopicConfig destination, Authorizer authorizer) {
@@ -90,7 +89,9 @@ public record DaemonPermissions(StateTopicConfig destination, Authorizer authori
                                     .orElse(""),
                             denied::contains))
                     .orElse(List.of());
-        } catch (KafkaException e) {
+        } catch (RuntimeException e) {
+            // Kafka's client also throws the JDK's exceptions for a malformed response, and the other results must not
+            // be lost.
             untested.add(needs.role().text() + ": " + Printable.shortLine(Problems.text(e)));
             return List.of();
         }

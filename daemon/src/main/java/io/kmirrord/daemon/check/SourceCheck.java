@@ -46,8 +46,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries from this host each request that a mirror will make to its source: every permission in the guide's table, and each broker that
- * leads one of its topics. Changes nothing. Confined to one thread; blocks.
+ * Tries from this host each kind of request that a mirror will make to its source, on each broker that
+ * leads one of its topics. Then tests all permissions on both clusters. Changes nothing. Confined to one thread; blocks.
  */
 final class SourceCheck {
     private static final long ANSWER_MS = Duration.ofSeconds(15).toMillis();

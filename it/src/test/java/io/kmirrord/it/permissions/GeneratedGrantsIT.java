@@ -24,7 +24,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -160,25 +159,40 @@ final class GeneratedGrantsIT {
                                 && acl.entry().operation() != AclOperation.DESCRIBE_CONFIGS));
     }
 
-    /** The grants of the reverse direction are those of west's daemons. */
-    static Stream<Arguments> grants() {
-        List<Arguments> cases = new ArrayList<>();
-        generated(DAEMONS, OPERATOR, RECOVERY).forEach(acl -> cases.add(Arguments.of("east", acl, "check")));
-        generated(MIRROR, OPERATOR, RECOVERY).forEach(acl -> cases.add(Arguments.of("west", acl, "check")));
-        generated(DAEMONS).forEach(acl -> cases.add(Arguments.of("west", acl, "plan switchover")));
-        generated(MIRROR).forEach(acl -> cases.add(Arguments.of("east", acl, "plan switchover")));
-        return cases.stream();
+    private static Stream<Arguments> on(String cluster, String... users) {
+        return generated(users).stream().map(acl -> Arguments.of(cluster, acl));
+    }
+
+    static Stream<Arguments> ofThisDirectionAndOfPeople() {
+        return Stream.concat(on("east", DAEMONS, OPERATOR, RECOVERY), on("west", MIRROR, OPERATOR, RECOVERY));
+    }
+
+    static Stream<Arguments> ofTheReverseDirection() {
+        return Stream.concat(on("west", DAEMONS), on("east", MIRROR));
     }
 
     @ParameterizedTest
-    @MethodSource("grants")
+    @MethodSource("ofThisDirectionAndOfPeople")
     @Order(2)
-    void aRemovedGrantIsNamed(String cluster, AclBinding acl, String command) throws IOException {
+    void checkNamesARemovedGrant(String cluster, AclBinding acl) throws IOException {
+        requireNamed(cluster, acl, "east check west");
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofTheReverseDirection")
+    @Order(2)
+    void thePlanOfASwitchoverNamesARemovedGrant(String cluster, AclBinding acl) throws IOException {
+        // The dry run is the same preview, and has a --timeout.
+        requireNamed(
+                cluster, acl, silencesTheDaemon(acl) ? "east switchover west --dry-run" : "east plan switchover west");
+    }
+
+    private static void requireNamed(String cluster, AclBinding acl, String command) throws IOException {
         SecuredDestination site = cluster.equals("east") ? east : west;
         boolean silent = silencesTheDaemon(acl);
         change(site, false, List.of(acl));
         try {
-            Console run = as(OPERATOR, "east " + command + " west" + (silent ? " --timeout 10s" : ""));
+            Console run = as(OPERATOR, command + (silent ? " --timeout 10s" : ""));
             String output = run.out() + "\n" + run.err();
             assertThat(printed(output, site)).as(output).contains(acl);
             if (!output.contains("candidates")) {
@@ -191,8 +205,7 @@ final class GeneratedGrantsIT {
         } finally {
             change(site, true, List.of(acl));
             if (silent) {
-                soon().until(() ->
-                        as(OPERATOR, "east " + command + " west --timeout 20s").exitCode() == ExitCode.OK);
+                soon().until(() -> as(OPERATOR, command + " --timeout 20s").exitCode() == ExitCode.OK);
             }
         }
     }
