@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.partition;
 
+import io.kmirrord.bridge.wire.ErrorCode;
+import io.kmirrord.daemon.source.BridgeReads;
 import io.kmirrord.protocol.RecordBatches;
 import io.kmirrord.statemachine.decision.EpochBlocks;
 import io.kmirrord.statemachine.decision.FollowedStart;
 import io.netty.buffer.Unpooled;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 
 /**
@@ -26,10 +30,24 @@ record LogSampler(BridgeEffects local, CompactedTopics compacted, Executor threa
     }
 
     private List<FollowedStart.Batch> read(MirrorPartition partition, long offset) {
-        return RecordBatches.headers(Unpooled.wrappedBuffer(
-                        local.readIfLocal(partition, offset, READ_BYTES).join().records()))
-                .stream()
-                .map(batch -> new FollowedStart.Batch(batch.baseOffset(), batch.nextOffset(), batch.recordCount()))
-                .toList();
+        return batches(local.readIfLocal(partition, offset, READ_BYTES).thenApply(read -> read.records()));
+    }
+
+    /**
+     * Waits for a read. An unreadable offset has no batches, so it counts as a record: the destination's own retention can have passed the
+     * log start offset that the daemon knows, and only a decision updates that offset.
+     */
+    static List<FollowedStart.Batch> batches(CompletableFuture<ByteBuffer> read) {
+        try {
+            return RecordBatches.headers(Unpooled.wrappedBuffer(read.join())).stream()
+                    .map(batch -> new FollowedStart.Batch(batch.baseOffset(), batch.nextOffset(), batch.recordCount()))
+                    .toList();
+        } catch (CompletionException e) {
+            if (BridgeReads.isRejection(e, ErrorCode.INVALID_REQUEST)
+                    || BridgeReads.isRejection(e, ErrorCode.FRAME_TOO_LARGE)) {
+                return List.of();
+            }
+            throw e;
+        }
     }
 }
