@@ -32,13 +32,20 @@ record LeftoverConfigs(ReplicaViews replicas, ExpectedConfigs expected, Map<Stri
         return defaults;
     }
 
-    /** If all brokers have restarted, they agree, and only the write limit shows that the harmful configs are not an administrator's. */
+    /**
+     * Requires two of three signs: the write limit, a harmful value, and disagreement. Disagreement alone can be a slow broker that has yet to replay an administrator's change, and
+     * brokers that have all restarted agree.
+     */
     private boolean isLeftover(String key, TopicConfigs view) {
-        if (replicas.disagreeOn(key)) {
+        boolean disputed = replicas.disagreeOn(key);
+        boolean harmful = harms(key, view);
+        if (blocksWrites(view)) {
             // Every reassignment sets and removes its throttles.
-            return !key.endsWith(".replication.throttled.replicas");
+            return key.equals(ConfigValues.MAX_BYTES)
+                    || harmful
+                    || (disputed && !key.endsWith(".replication.throttled.replicas"));
         }
-        return blocksWrites(view) && (key.equals(ConfigValues.MAX_BYTES) || harms(key, view));
+        return disputed && harmful;
     }
 
     /** A broker that is slow to replay an administrator's longer retention disagrees too. */

@@ -160,6 +160,23 @@ final class LeftoverConfigsTest {
     }
 
     @Test
+    void aMinimumIsrThatOneBrokerHasNotReplayedYetIsKept() {
+        Map<String, String> raised = Map.of("min.insync.replicas", "2");
+        restarted(raised, 1, 2);
+        check();
+        sync.rounds().now();
+        assertThat(overrides()).containsExactly(raised, raised, Map.of());
+    }
+
+    @Test
+    void aShortRetentionOfOneBrokerIsRemovedWithoutTheWriteLimit() {
+        restarted(Map.of(RETENTION, "1000"), 3);
+        check();
+        sync.rounds().now();
+        assertThat(overrides()).containsOnly(Map.of());
+    }
+
+    @Test
     void theWriteLimitOfATopicThatIsBeingReplacedIsKept() {
         idOnDestination = new UUID(9, 9);
         controller.set("t", LIMIT, "0");
