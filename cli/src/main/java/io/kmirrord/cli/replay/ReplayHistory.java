@@ -71,6 +71,11 @@ record ReplayHistory(
 
     /** Returns the command that made a salvage, which the manifests before 0.7.0 lack; empty if it is unknown. */
     String command(RecordValue.Salvage salvage) {
+        // A daemon cannot recognize a failback if the active cluster's partition never replicated after the last
+        // switch.
+        if (salvage.origin().command().equals(SalvageOrigin.START) && isOfFailback(salvage)) {
+            return SalvageOrigin.FAILBACK;
+        }
         if (!salvage.origin().command().isEmpty() || !isOfStart(salvage)) {
             return salvage.origin().command();
         }

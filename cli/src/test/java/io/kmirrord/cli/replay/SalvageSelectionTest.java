@@ -108,6 +108,17 @@ final class SalvageSelectionTest {
     }
 
     @Test
+    void theHistoryIdentifiesAFailbackThatTheDaemonRecordedAsAStart() {
+        ReplayHistory history =
+                new ReplayHistory(Map.of(200L, Patterns.parse(List.of("orders"))), Set.of(), Set.of(), Set.of());
+        SalvageOrigin start = new SalvageOrigin(SalvageOrigin.START, -1, -1, -1);
+        assertThat(history.command(salvage(200, BLOCK, SalvageReason.PREPARING, 50, start)))
+                .isEqualTo(SalvageOrigin.FAILBACK);
+        assertThat(history.command(salvage(300, BLOCK, SalvageReason.PREPARING, 50, start)))
+                .isEqualTo(SalvageOrigin.START);
+    }
+
+    @Test
     void aManifestKeepsItsLmoAfterThePeersNextStop() {
         SalvageOrigin origin = new SalvageOrigin(SalvageOrigin.FAILBACK, 50, 2 * BLOCK, 3 * BLOCK);
         RecordValue.Salvage whole = salvage(200, 3 * BLOCK, SalvageReason.FULL_COPY, 0, origin);
