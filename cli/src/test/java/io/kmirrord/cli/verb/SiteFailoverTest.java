@@ -259,6 +259,18 @@ final class SiteFailoverTest {
     }
 
     @Test
+    void aRepeatedCommandStillLeavesOutTheDrilledTopicsOfAnUnfinishedFailover() {
+        blockByTopic(true);
+        cluster.state.seed(new StateRecord(
+                new RecordKey.MirrorTopic("c", "tc", Samples.GENERATION, 1, "coordinator"),
+                StateValues.topic(Samples.id("tc"), Desired.STOPPED, false, false, 1)
+                        .withRewind(new Rewind(Map.of(), false))));
+        assertThat(run(ExitCode.PARTIAL, "failover --source west --consistent --yes")
+                        .out())
+                .containsIgnoringWhitespaces("c: still read-only: drilled", "`mirrorctl failover c --topics drilled`");
+    }
+
+    @Test
     void aTopicThatIsBlockedForAnotherReasonKeepsItsMirrorFenced() {
         blockByTopic(false);
         assertThat(run(ExitCode.PARTIAL, "failover --source west --consistent --yes")

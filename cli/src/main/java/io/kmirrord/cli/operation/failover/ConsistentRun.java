@@ -80,9 +80,12 @@ public record ConsistentRun(
 
     /** Returns the topics that keep this failover from a recovery point because of their drill. Previews it only after a recent drill. */
     EndedDrill blockedByDrill() {
-        boolean ended =
-                destination.readToEnd(view -> plan.unfinished(view).isEmpty() && EndedDrill.isRecent(view, mirror()));
-        RecoverySets sets = ended && !drill ? previewed().map(this::sets).orElse(RecoverySets.NONE) : RecoverySets.NONE;
+        boolean ended = !drill && destination.readToEnd(view -> EndedDrill.isRecent(view, mirror()));
+        if (ended && !destination.read(plan::unfinished).isEmpty()) {
+            // A repeated command has no preview, and completes a decision that has left these topics out.
+            return destination.read(view -> EndedDrill.withoutSource(view, mirror(), List.of()));
+        }
+        RecoverySets sets = ended ? previewed().map(this::sets).orElse(RecoverySets.NONE) : RecoverySets.NONE;
         return destination.read(view -> EndedDrill.blocked(view, mirror(), sets));
     }
 
