@@ -19,10 +19,10 @@ final class Examples {
             new Example(
                     "setup",
                     "Prepare east to mirror west, and west for the way back",
-                    "setup --cluster east --command-config east.properties --peer west --peer-config west.properties --topics 'orders,billing-.*' --offset-gap 0 --out site"),
+                    "setup --cluster east --peer west --topics orders --out site"),
             new Example(
                     "setup",
-                    "Prepare a migration between named clusters",
+                    "Prepare a migration without a way back",
                     "setup --cluster east --peer west --topics '.*' --one-way --out site"),
             new Example(
                     "create",
