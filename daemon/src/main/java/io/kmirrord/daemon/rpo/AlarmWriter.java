@@ -3,6 +3,7 @@ package io.kmirrord.daemon.rpo;
 
 import io.kmirrord.bridge.rpo.Limit;
 import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RpoReport;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -32,17 +33,7 @@ final class AlarmWriter {
         if (!writing.isDone()) {
             return;
         }
-        RpoReport report = alarms.isEmpty() && enforced.isEmpty()
-                ? null
-                : new RpoReport(
-                        alarms.stream()
-                                .distinct()
-                                .sorted(Comparator.comparing(RpoReport.Alarm::exceeded)
-                                        .reversed()
-                                        .thenComparing(RpoReport.Alarm::topic))
-                                .limit(Limit.MAX_TOPICS)
-                                .toList(),
-                        enforced);
+        RpoReport report = alarms.isEmpty() && enforced.isEmpty() ? null : fitted(key, alarms, enforced);
         if (!Objects.equals(report, stored().orElse(null))) {
             writing = parts.writer()
                     .write(List.of(new StateRecord(key, report)))
@@ -51,6 +42,22 @@ final class AlarmWriter {
                         return null;
                     });
         }
+    }
+
+    /** Returns a report that fits into a record. With very long names, it omits the least urgent alarms. */
+    static RpoReport fitted(RecordKey key, List<RpoReport.Alarm> alarms, List<RpoReport.Enforced> enforced) {
+        List<RpoReport.Alarm> named = alarms.stream()
+                .distinct()
+                .sorted(Comparator.comparing(RpoReport.Alarm::exceeded)
+                        .reversed()
+                        .thenComparing(RpoReport.Alarm::topic))
+                .limit(Limit.MAX_TOPICS)
+                .toList();
+        while (named.size() > Limit.MAX_TOPICS / 4
+                && !RecordSize.fits(new StateRecord(key, new RpoReport(named, enforced)))) {
+            named = named.subList(0, named.size() / 2);
+        }
+        return new RpoReport(named, enforced);
     }
 
     /** Withdraws the alarms, which can no longer be measured. The limits remain, because they outlast a broker's restart. */
