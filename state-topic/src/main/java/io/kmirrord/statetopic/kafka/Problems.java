@@ -13,6 +13,7 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.DisconnectException;
+import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -132,6 +133,7 @@ public final class Problems {
         String message = error.getMessage();
         if (error instanceof TimeoutException
                 || error instanceof java.util.concurrent.TimeoutException
+                || error instanceof NetworkException
                 || error instanceof DisconnectException) {
             return "no response" + (message == null ? "" : " (" + message + ")");
         }
