@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Judges the configs of mirror topics by every broker that has a replica. {@link DriftWatch} reads only one broker, so it adds the last
@@ -107,8 +108,15 @@ public final class ReplicaDrift {
 
     private static Dissent judge(
             ConfigFacts.Topic topic, ReplicaViews views, Optional<TopicConfigs> watched, ConfigSettings settings) {
-        Function<TopicConfigs, List<Harm>> harms =
-                view -> new TopicDrift(view, expected(topic, watched.orElse(view), settings), settings).harms();
+        // Before the first sync, the expectation consists of a broker's defaults, and any broker can be the one with a
+        // lower default.
+        List<ExpectedConfigs> expectations = Stream.concat(watched.stream(), views.views().stream())
+                .map(view -> expected(topic, view, settings))
+                .distinct()
+                .toList();
+        Function<TopicConfigs, List<Harm>> harms = view -> expectations.stream()
+                .flatMap(expected -> new TopicDrift(view, expected, settings).harms().stream())
+                .toList();
         Predicate<Harm> everywhere =
                 harm -> watched.map(harms).orElse(List.of()).contains(harm)
                         && views.views().stream().map(harms).allMatch(found -> found.contains(harm));

@@ -198,6 +198,21 @@ final class LeftoverConfigsTest {
     }
 
     @Test
+    void aLowerDefaultIsFoundBeforeTheFirstSyncAlsoIfTheWatchReadsThatBroker() {
+        state.put(
+                new RecordKey.ConfigSync("m", "t", 1),
+                new RecordValue.ConfigSync(99, Map.of(), Map.of(), false, 0, new ConfigOrigins(true, Map.of(), null)));
+        defaultsOfBroker3.put(LIMIT, "5000");
+        assertThat(sync.replicaDrift()
+                        .check(topics -> replicas(), topic -> Optional.of(view(3)))
+                        .dissents()
+                        .values())
+                .flatExtracting(ReplicaDrift.Dissent::harms)
+                .extracting(ExpectedConfigs.Harm::repair)
+                .containsExactly(LIMIT + "=1048588");
+    }
+
+    @Test
     void aLowerDefaultOfOneBrokerIsReportedUntilTheTopicOverridesIt() {
         defaultsOfBroker3.put(LIMIT, "5000");
         assertThat(Objects.requireNonNull(check().get("t")).harms())
