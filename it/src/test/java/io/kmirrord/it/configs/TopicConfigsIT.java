@@ -139,15 +139,16 @@ class TopicConfigsIT {
     }
 
     @Test
-    void aTopicWithAnObsoleteConfigIsCreatedWithoutItAndReplicated() {
+    void aTopicWithAnObsoleteValueIsCreatedWithTheNearestOneAndReplicated() {
         assumeThat(fixture.source().version())
                 .as("Kafka 4 accepts no segments this small, as a source neither")
                 .isLessThan(KafkaVersion.parse("4.0.0"));
         mirrored("small-segments", Map.of("segment.bytes", "20000", "retention.ms", DAY));
-        assertThat(own("small-segments")).isEqualTo(Map.of("retention.ms", DAY, "segment.ms", HOUR));
+        assertThat(own("small-segments"))
+                .isEqualTo(Map.of("retention.ms", DAY, "segment.ms", HOUR, "segment.bytes", "1048576"));
         Records.write(fixture.source(), "small-segments", 1, 10);
         fixture.awaitMirrored(List.of("small-segments"));
-        awaitReported("config small-segments segment.bytes cannot be set to 20000 on the destination");
+        assertThat(fixture.notSynced()).doesNotContain("small-segments segment.bytes");
     }
 
     @Test
@@ -192,13 +193,14 @@ class TopicConfigsIT {
             // Kafka 4 does not accept segments this small, even as a source.
             there.set("odd", Map.of("segment.bytes", "20000"));
         }
-        awaitHere("odd", Map.of("segment.ms", HOUR, "compression.type", "lz4"));
+        awaitHere(
+                "odd",
+                old
+                        ? Map.of("segment.ms", HOUR, "compression.type", "lz4", "segment.bytes", "1048576")
+                        : Map.of("segment.ms", HOUR, "compression.type", "lz4"));
         awaitReported("topic odd the source may elect a leader that lacks records");
         awaitReported("config max.message.bytes defaults to 2000000 on the source and 1048588 on the destination:"
                 + " the destination would reject larger records after a failover");
-        if (old) {
-            awaitReported("config odd segment.bytes cannot be set to 20000 on the destination");
-        }
         RecordValue.ConfigSync before = memory("odd");
         for (String bytes : List.of("50000", "60000", "70000")) {
             there.set("pacer", Map.of("max.message.bytes", bytes));
