@@ -3,7 +3,7 @@ package io.kmirrord.it.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.it.bridge.open.WorkingBridge;
+import io.kmirrord.it.bridge.edgecases.WorkingBridge;
 import io.kmirrord.it.fixture.BridgeCluster;
 import io.kmirrord.testkit.cluster.ApplicationJars;
 import io.kmirrord.testkit.cluster.KafkaCluster;

@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Every mirrorctl command works as documented with a real daemon, even on the smallest destination. */
-@NullMarked
-package io.kmirrord.it.verbs;
-
-import org.jspecify.annotations.NullMarked;
