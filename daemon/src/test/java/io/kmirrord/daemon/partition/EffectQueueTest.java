@@ -90,7 +90,7 @@ final class EffectQueueTest {
         assertThat(begun).containsExactly(FENCE);
         answer(0, new Event.FencePut(ONE, -1));
         assertThat(begun).containsExactly(FENCE, DESCRIBE);
-        assertThat(reported).as("only the last one of a list tells").isEmpty();
+        assertThat(reported).as("only the last effect of a list is reported").isEmpty();
         Event last = new Event.BarrierReached(ONE);
         answer(1, last);
         assertThat(reported).containsExactly(last);
@@ -105,7 +105,7 @@ final class EffectQueueTest {
         assertThat(begun).containsExactly(FENCE, STOP);
         Event stopped = new Event.FetcherStopped(TWO);
         answer(1, stopped);
-        assertThat(reported).as("a timer behind it has no answer of its own").endsWith(stopped);
+        assertThat(reported).as("a subsequent timer has no result of its own").endsWith(stopped);
         assertThat(begun).endsWith(RETRY);
     }
 

@@ -231,7 +231,7 @@ final class EngineFixture implements EngineMetrics, AutoCloseable {
 
     void await(BooleanSupplier condition) {
         assertThat(Poll.until(DEADLINE, condition))
-                .as("in time; state %s, asked %s", state(), bridge.requests())
+                .as("in time; state %s, requests %s", state(), bridge.requests())
                 .isTrue();
     }
 

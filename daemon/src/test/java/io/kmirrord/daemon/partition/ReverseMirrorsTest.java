@@ -124,7 +124,7 @@ final class ReverseMirrorsTest {
         assertThat(chain).hasSize(Upstream.MAX_HOPS).startsWith(new Hop("up", "b"), many[0]);
         assertThat(Upstream.of(view, US, Map.of("orders", new UUID(9, 9)))).isEmpty();
         assertThat(Upstream.of(view, "c", Map.of("orders", ID)).get("orders"))
-                .as("no chain goes round")
+                .as("no chain forms a cycle")
                 .containsExactly(new Hop("up", "b"), many[0]);
     }
 

@@ -14,8 +14,10 @@ final class CopyAgeTest {
     void aCaughtUpPartitionAgesFromTheSourcesLastResponse() {
         assertThat(age.lagMs(1_000, QUIET_MS)).isEqualTo(-1);
         age.answered(50, 50, 1_000);
-        assertThat(age.lagMs(1_500, QUIET_MS)).as("the source answers").isZero();
-        assertThat(age.lagMs(96_000, QUIET_MS)).as("95 s after its last answer").isEqualTo(95_000);
+        assertThat(age.lagMs(1_500, QUIET_MS)).as("the source responds").isZero();
+        assertThat(age.lagMs(96_000, QUIET_MS))
+                .as("95 s after the source's last response")
+                .isEqualTo(95_000);
         age.answered(50, 50, 100_000);
         assertThat(age.lagMs(100_000, QUIET_MS)).isZero();
     }

@@ -228,7 +228,7 @@ final class CopyMachineTest {
         play(new CopyEvent.HighWatermark(attempt(), 120));
         assertThat(effects).containsExactly(new CopyEffect.SetLogStart(attempt(), 15, 101));
         refused(Operation.SET_LOG_START, ErrorCode.ABOVE_HIGH_WATERMARK);
-        assertThat(state.phase()).as("it must not hold up the copy").isEqualTo(CopyPhase.COPYING);
+        assertThat(state.phase()).as("the rejection must not block replication").isEqualTo(CopyPhase.COPYING);
     }
 
     @Test

@@ -81,7 +81,7 @@ final class ReadAheadTest {
                 position = nextOffset(copy.size());
             } else {
                 assertThat(underWay)
-                        .as("something comes at offset %s", position)
+                        .as("a fetch is in flight at offset %s", position)
                         .isNotEmpty();
                 ReadAhead.Read one = underWay.remove(random.nextInt(underWay.size()));
                 FetchedPartition answer = answer(one.position());
@@ -93,7 +93,7 @@ final class ReadAheadTest {
         ByteArrayOutputStream whole = new ByteArrayOutputStream();
         log.forEach(batch -> whole.writeBytes(batch.bytes()));
         assertThat(copy.toByteArray()).isEqualTo(whole.toByteArray());
-        assertThat(source.openSlices()).as("every buffer is given back").isZero();
+        assertThat(source.openSlices()).as("every buffer is released").isZero();
         return read;
     }
 

@@ -30,7 +30,7 @@ final class ReadWindowTest {
         assertThat(line(20, 100e6).admits(15)).isTrue();
         assertThat(line(20, 100e6).admits(16)).as("ordinary fetches do as well").isFalse();
         assertThat(ReadWindow.START.measured(timing(100, 100e6), MIB).admits(0))
-                .as("one late answer says nothing")
+                .as("one late response is not evidence")
                 .isFalse();
     }
 
@@ -73,10 +73,10 @@ final class ReadWindowTest {
         ReadWindow queued = window.arrived(timing(400, 100e6), MIB, true, 0);
         assertThat(queued.reads()).isEqualTo(17);
         assertThat(window.arrived(timing(110, 100e6), MIB, false, 3).reads())
-                .as("enough for the copy")
+                .as("enough reads for the rate of replication")
                 .isEqualTo(18);
         assertThat(window.arrived(timing(110, 100e6), MIB, false, 10).reads())
-                .as("more than the copy takes")
+                .as("more reads than replication consumes")
                 .isEqualTo(17);
         for (int i = 0; i < 100; i++) {
             window = window.arrived(timing(110, 100e6), MIB, true, 0);
@@ -109,7 +109,7 @@ final class ReadWindowTest {
             window = window.arrived(timing(100, 100e6), MIB, true, 0);
         }
         ReadWindow failed = window.failed();
-        assertThat(failed.known()).as("the line is measured anew").isFalse();
+        assertThat(failed.known()).as("the link is measured again").isFalse();
         assertThat(failed.reads()).isEqualTo(8);
         assertThat(failed.most()).isEqualTo(10);
         assertThat(failed.renewed().most()).isEqualTo(13);
@@ -147,7 +147,7 @@ final class ReadWindowTest {
         ReadWindow window = line(100, 100e6);
         assertThat(window.allows(7, 7, 1)).as("one partition alone may use all").isTrue();
         assertThat(window.allows(8, 8, 1)).isFalse();
-        assertThat(window.allows(0, 8, 2)).as("another begins").isTrue();
+        assertThat(window.allows(0, 8, 2)).as("another read starts").isTrue();
         assertThat(window.allows(4, 7, 2)).as("the big one leaves half").isFalse();
         assertThat(window.allows(3, 7, 2)).isTrue();
         assertThat(window.allows(0, 16, 17))

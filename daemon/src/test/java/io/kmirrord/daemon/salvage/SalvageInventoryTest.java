@@ -191,7 +191,7 @@ final class SalvageInventoryTest {
         assertThat(outcome.done()).isTrue();
         assertThat(outcome.nodeId()).isEqualTo(4);
         assertThat(outcome.details()).containsEntry("bytes", "4");
-        assertThat(seen()).as("once the outcome is there").containsOnlyKeys(two.key());
+        assertThat(seen()).as("after the outcome is written").containsOnlyKeys(two.key());
         assertThat(store.list()).containsExactly(two);
         assertThat(topic.<Integer>ask(view -> view.openRequests(DaemonRequest.SalvagePruneRequest.class, 5, NOW_MS)
                         .size()))

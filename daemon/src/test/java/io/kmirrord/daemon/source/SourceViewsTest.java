@@ -88,7 +88,7 @@ final class SourceViewsTest {
         ClusterMetadata denied = answer(ID, Errors.UNKNOWN_TOPIC_OR_PARTITION, -1, -1);
         SourceView doubted = SourceViews.after(view, denied, 1_000);
         assertThat(doubted.topics())
-                .as("a broker that has just started does not know it yet")
+                .as("a broker that has just started can lack the topic")
                 .containsKey("orders");
         assertThat(doubted.unavailable()).isEmpty();
         assertThat(SourceViews.after(doubted, answer(ID, Errors.NONE, 2, 7), 2_000)
@@ -96,7 +96,7 @@ final class SourceViewsTest {
                 .isEmpty();
         SourceView twice = SourceViews.after(doubted, denied, 61_000);
         assertThat(twice.topics())
-                .as("two answers are not several, however late the second")
+                .as("two denials are not enough, however late the second is")
                 .containsKey("orders");
         assertThat(SourceViews.after(SourceViews.after(doubted, denied, 2_000), denied, 3_000)
                         .topics())

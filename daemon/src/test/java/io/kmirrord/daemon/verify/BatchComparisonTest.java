@@ -59,7 +59,7 @@ final class BatchComparisonTest {
         assertThat(differences(part(ten(100), ten(110)), part(ten(100), ten(110))))
                 .containsExactly("to 120");
         assertThat(differences(part(ten(100), ten(110), ten(120)), part(ten(100))))
-                .as("a segment ends here")
+                .as("a segment ends at offset 110")
                 .containsExactly("to 110");
         assertThat(differences(part(ten(100)), part(ten(100), ten(110), ten(120))))
                 .containsExactly("to 110");
@@ -101,7 +101,7 @@ final class BatchComparisonTest {
         ByteBuffer.wrap(jumped).putLong(0, 366);
         assertThat(lines(BatchComparison.of(
                         NODE, part(ten(120), ten(130)), part(jumped, ten(120), ten(130)), 120, Long.MAX_VALUE, false)))
-                .as("a broker that is asked for offset 120 begins there")
+                .as("the response to a fetch at offset 120 starts at that offset")
                 .containsExactly("to 140");
     }
 
@@ -133,14 +133,14 @@ final class BatchComparisonTest {
         assertThat(differences(source, part(ten(110), ten(120)))).containsExactly("100-109 missing", "to 130");
         assertThat(differences(source, part(ten(100), ten(120)))).containsExactly("110-119 missing", "to 130");
         assertThat(differences(source, part(ten(100), ten(110))))
-                .as("the answer ends there, the log may not")
+                .as("the response ends at offset 120, but the log may continue")
                 .containsExactly("to 120");
         LogPart atItsEnd = new LogPart(ByteBuffer.allocate(0), 0, 130, "");
         assertThat(lines(BatchComparison.of(NODE, part(ten(120)), atItsEnd, 120, Long.MAX_VALUE, false)))
                 .containsExactly("120-129 missing", "to 130");
         LogPart behind = new LogPart(ByteBuffer.allocate(0), 0, 120, "");
         assertThat(lines(BatchComparison.of(NODE, part(ten(120)), behind, 120, Long.MAX_VALUE, false)))
-                .as("a follower that is behind lacks nothing")
+                .as("a lagging follower has no difference")
                 .containsExactly("to 120");
     }
 
@@ -195,7 +195,7 @@ final class BatchComparisonTest {
         assertThat(differences(unread, part(ten(100), ten(110))))
                 .containsExactly("100-109 on the source damaged: CORRUPT_MESSAGE", "to 110");
         assertThat(differences(unread, unread))
-                .as("nobody knows where the next batch begins")
+                .as("the start of the next batch is unknown")
                 .containsExactly("100-100 damaged: CORRUPT_MESSAGE", "to 101");
     }
 }

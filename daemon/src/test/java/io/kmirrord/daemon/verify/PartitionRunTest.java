@@ -140,7 +140,7 @@ final class PartitionRunTest implements PartitionRun.Host {
         assertThat(pass.from()).isEqualTo(35);
         assertThat(pass.end()).isEqualTo(100);
         assertThat(run(BEGUN.within(0, 100).advanced(60, 0, 0, List.of())).bytes())
-                .as("it goes on where it was")
+                .as("the pass continues from its last position")
                 .isLessThan(pass.bytes());
     }
 

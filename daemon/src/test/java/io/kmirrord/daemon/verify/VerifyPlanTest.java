@@ -233,7 +233,7 @@ final class VerifyPlanTest {
         record(VerifyPass.begin(GENERATION, NOW - DAY)
                 .hindered("node 3 is down")
                 .ended(NOW));
-        assertThat(only()).as("what was left out is tried again soon").isEqualTo(VerifyPass.begin(GENERATION, NOW));
+        assertThat(only()).as("the skipped part is retried soon").isEqualTo(VerifyPass.begin(GENERATION, NOW));
     }
 
     @Test

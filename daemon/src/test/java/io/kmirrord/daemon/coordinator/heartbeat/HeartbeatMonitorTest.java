@@ -62,7 +62,7 @@ final class HeartbeatMonitorTest {
     @Test
     void onlyAnObservedChangeOfTheCountProvesLiveness() {
         heartbeats.take(OTHER, new RecordValue.Heartbeat(7, "host", "1.0", true, 0, ""), 0);
-        assertThat(other(1)).as("may have lain in the topic for years").isEqualTo(Kind.UNKNOWN);
+        assertThat(other(1)).as("may have been in the topic for years").isEqualTo(Kind.UNKNOWN);
         for (int at = 0; at <= 15; at += 5) {
             check(at, true);
             heartbeats.take(OTHER, new RecordValue.Heartbeat(7, "host", "1.0", true, 0, ""), ns(at));
@@ -75,7 +75,9 @@ final class HeartbeatMonitorTest {
         for (int at = 0; at <= 10; at += 5) {
             assertThat(check(at, true)).isEqualTo(Kind.UNKNOWN);
         }
-        assertThat(heartbeats.of(OTHER, ns(15))).as("never heard of").isEqualTo(new NodeHealth(Kind.SILENT, -1));
+        assertThat(heartbeats.of(OTHER, ns(15)))
+                .as("a node without any heartbeat")
+                .isEqualTo(new NodeHealth(Kind.SILENT, -1));
     }
 
     @Test
@@ -107,7 +109,9 @@ final class HeartbeatMonitorTest {
         other(10);
         assertThat(heartbeats.doubted(ns(10))).isEmpty();
         assertThat(heartbeats.doubted(ns(12))).containsExactly(PARTITION);
-        assertThat(heartbeats.doubted(ns(60))).as("nobody asks any more").isEmpty();
+        assertThat(heartbeats.doubted(ns(60)))
+                .as("the node's health is no longer requested")
+                .isEmpty();
     }
 
     @Test

@@ -161,7 +161,7 @@ final class HeartbeatWriterTest {
     void aSecondDaemonOnTheNodeTriggersAWriteThatDetectsFencing() {
         start();
         awaitBeat(beat -> beat.beat() > 1_000_000);
-        assertThat(ofStates.writes()).as("its own are no news").isEmpty();
+        assertThat(ofStates.writes()).as("its own heartbeats trigger no write").isEmpty();
         topic.put(
                 new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(2_000_000, "host", "1.0", false, 2_000_000, ""));
         assertThat(Poll.until(Duration.ofSeconds(10), () -> ofStates.writes().size() == 1))

@@ -76,6 +76,6 @@ final class SourceCallsTest {
         assertThat(asked).hasValue(1);
         source.requested();
         assertThatThrownBy(() -> source.clusterId(silent)).hasRootCauseInstanceOf(TimeoutException.class);
-        assertThat(asked).as("a request of an operator is worth a question").hasValue(2);
+        assertThat(asked).as("an operator's request justifies a lookup").hasValue(2);
     }
 }

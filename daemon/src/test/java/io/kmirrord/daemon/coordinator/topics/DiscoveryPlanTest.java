@@ -147,7 +147,7 @@ final class DiscoveryPlanTest {
         source.topic("b", B, 1);
         source.delete("a");
         assertThat(plan(states.facts("m"), source, destination, "stop").stop())
-                .as("no partition says so yet")
+                .as("no partition reports the deletion yet")
                 .isEmpty();
         assertThat(plan().refused().get("a")).extracting(Refusal::code).isEqualTo(RefusalCode.NO_TOPIC);
         states.failed("m", "a", A, 0, 4, FailureCode.SOURCE_TOPIC_DELETED);
@@ -169,7 +169,7 @@ final class DiscoveryPlanTest {
         states.desired("m", "a", A, 4, 2, Desired.MIRRORING);
         source.topic("a", A, 3, 7);
         assertThat(plan(states.facts("m"), source, destination, "stop").stop())
-                .as("it is there again")
+                .as("the topic exists on the source again")
                 .isEmpty();
     }
 

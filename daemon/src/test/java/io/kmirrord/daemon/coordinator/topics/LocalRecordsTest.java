@@ -109,7 +109,7 @@ final class LocalRecordsTest {
                 .isFalse();
         assertThat(isStarted()).isFalse();
         assertThat(site.bridge.requests(Request.ReserveProducerIds.class))
-                .as("what a refused start changed")
+                .as("a rejected start reserves no producer ids")
                 .allMatch(request -> request.nextProducerId() == 0);
         assertThat(ask("s4", start(201)).done()).isTrue();
         RecordValue.MirrorTopic desired = site.topic.ask(view -> view.records().stream()
@@ -304,7 +304,7 @@ final class LocalRecordsTest {
                 .as("the former source")
                 .isEqualTo(60);
         assertThat(LocalRecords.from(stopped(100), new SourcePosition.Known(E, 300, 0)))
-                .as("the source mirrored from here after that stop")
+                .as("the source mirrored the destination after that stop")
                 .isEqualTo(300);
         assertThat(LocalRecords.from(stopped(100), new SourcePosition.Known(5, 60, 0)))
                 .as("and before it")

@@ -170,7 +170,7 @@ final class StartPlanTest {
         assertThat(followed(6)).as("no name means all patterns").containsExactly("a", "b");
         states.desired("m", "a", A, 5, 1, Desired.STOPPED);
         assertThat(followed(7, "a"))
-                .as("after a stop of everything it begins anew")
+                .as("after a stop of all topics, only the new patterns apply")
                 .containsExactly("a");
     }
 

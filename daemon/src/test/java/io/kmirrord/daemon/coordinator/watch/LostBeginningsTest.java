@@ -81,7 +81,7 @@ final class LostBeginningsTest {
         });
         site.groups.log(LOST, 10, 100);
         assertThat(Poll.until(Duration.ofSeconds(10), () -> reported().isEmpty()))
-                .as("copied anew")
+                .as("replicated again from scratch")
                 .isTrue();
     }
 

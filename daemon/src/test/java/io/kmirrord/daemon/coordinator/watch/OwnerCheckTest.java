@@ -79,14 +79,14 @@ final class OwnerCheckTest {
     void stoppedAndDeletedTopicsNeedNoActor() {
         mirrored();
         states.state("m", "a", A, 0, 4, StateName.MIRRORING);
-        assertThat(check(Map.of())).as("deleted at the destination").isEmpty();
+        assertThat(check(Map.of())).as("deleted on the destination").isEmpty();
         states.desired("m", "a", A, 4, 1, Desired.PAUSED);
         assertThat(check(Map.of(), partition(0, 1), partition(1, 1))).hasSize(1);
         states.desired("m", "a", A, 4, 2, Desired.STOPPED);
         states.state("m", "a", A, 0, 4, StateName.STOPPED);
         states.state("m", "a", A, 1, 4, StateName.STOPPED);
         assertThat(check(Map.of(1, SILENT), partition(0, 1), partition(1, 1))).isEmpty();
-        assertThat(check(Map.of())).as("gone").isEmpty();
+        assertThat(check(Map.of())).as("the partitions no longer exist").isEmpty();
     }
 
     @Test
@@ -120,7 +120,9 @@ final class OwnerCheckTest {
         GracePeriods lasting = new GracePeriods();
         assertThat(lasting.take(List.of(one), seconds(0))).isEmpty();
         assertThat(lasting.take(List.of(), seconds(5))).isEmpty();
-        assertThat(lasting.take(List.of(one), seconds(10))).as("begins anew").isEmpty();
+        assertThat(lasting.take(List.of(one), seconds(10)))
+                .as("the delay restarts")
+                .isEmpty();
         assertThat(lasting.take(List.of(one), seconds(29))).isEmpty();
         assertThat(lasting.take(List.of(one), seconds(30))).containsExactly(one);
         Unowned silent = new Unowned("m", "a", 0, Reason.DAEMON_SILENT, "dead");

@@ -57,7 +57,7 @@ final class StallsTest {
                 .startsWith("no progress for 20 s: west/orders-0 PREPARING without progress: PutFence; ")
                 .endsWith("; and 997 more partitions");
         stalls.check(all, 22_000);
-        assertThat(stalls.report(90_000)).as("each standstill once").isNull();
+        assertThat(stalls.report(90_000)).as("each stall once").isNull();
     }
 
     @Test

@@ -154,7 +154,7 @@ final class AclPlanTest {
         AclPlan plan = within("topic;orders;*;*;*", Set.of(), claimed, claimed);
         assertThat(plan.removed()).containsExactly(ACL);
         assertThat(plan.skipped())
-                .as("operators are told of the claims")
+                .as("the claims are reported as skipped")
                 .hasSize(2)
                 .allMatch(skipped -> skipped.reason().equals("NOT_ALLOWED"));
         AclPlan unlisted = AclPlan.of(

@@ -121,7 +121,9 @@ final class AclSyncTest {
         assertThat(here.changes()).hasSize(1);
         source.take(A, B);
         round();
-        assertThat(here.present()).as("was here before the sync").containsExactlyInAnyOrder(B, OF_DAEMONS);
+        assertThat(here.present())
+                .as("the ACL was on the destination before the sync")
+                .containsExactlyInAnyOrder(B, OF_DAEMONS);
         assertThat(memory(MIRROR)).isEmpty();
     }
 
@@ -219,7 +221,9 @@ final class AclSyncTest {
         assertThat(here.present()).isEqualTo(source.present());
         source.matchesRanges(false);
         assertThat(reasons(round())).containsExactly("WITHOUT_EFFECT");
-        assertThat(here.present()).as("as it is in effect there").containsExactlyInAnyOrder(A, B, elsewhere);
+        assertThat(here.present())
+                .as("as the ACLs are in effect on the source")
+                .containsExactlyInAnyOrder(A, B, elsewhere);
     }
 
     @Test
@@ -448,13 +452,13 @@ final class AclSyncTest {
         assertThat(reasons(round())).containsExactly("DENY_EVERYONE", "USERS_UNREADABLE");
         source.put(B);
         assertThat(reasons(round()))
-                .as("nobody has that right at the source")
+                .as("no principal has that permission on the source")
                 .containsExactly("LIMITED_AT_SOURCE", "DENY_EVERYONE", "USERS_UNREADABLE");
         assertThat(here.present()).containsExactly(A);
         AclBinding byHand = acl(ResourceType.TOPIC, "orders-b", "User:*", AclOperation.ALL, AclPermissionType.DENY);
         here.put(byHand);
         round();
-        assertThat(here.present()).as("limited here, too").containsExactlyInAnyOrder(A, B, byHand);
+        assertThat(here.present()).as("also limited on the destination").containsExactlyInAnyOrder(A, B, byHand);
     }
 
     @Test

@@ -102,9 +102,7 @@ final class ConfigPlanTest {
         taken = here;
         ConfigPlan plan = carriedOut();
         assertThat(plan.change()).isEqualTo(new ConfigChange(Map.of(), Set.of("segment.bytes")));
-        assertThat(plan.memory().set())
-                .as("a removal that fails is tried again")
-                .containsKey("segment.bytes");
+        assertThat(plan.memory().set()).as("a removal that fails is retried").containsKey("segment.bytes");
         ConfigPlan next = carriedOut();
         assertThat(next.change().isEmpty()).isTrue();
         assertThat(next.memory().set()).isEmpty();
@@ -244,12 +242,12 @@ final class ConfigPlanTest {
         assertThat(kept.change().isEmpty()).isTrue();
         assertThat(reasons(kept)).containsExactly("SHRINK_KEPT");
         assertThat(kept.memory().shrinks())
-                .as("what it deletes at the source is kept, too")
+                .as("what it deletes on the source is also kept")
                 .containsKey("retention.ms");
 
         now = NOW + 3 * DAY;
         settings = settings(OnShrink.DELAY, Map.of(), Set.of());
-        assertThat(reasons(carriedOut())).as("the delay begins now").containsExactly("SHRINK_DELAYED");
+        assertThat(reasons(carriedOut())).as("the delay starts now").containsExactly("SHRINK_DELAYED");
         now += DAY;
         assertThat(plan().change().set()).isEqualTo(source);
     }
@@ -351,7 +349,7 @@ final class ConfigPlanTest {
         assertThat(here).containsEntry("segment.bytes", "1073741824");
         largeBatches = false;
         assertThat(plan().change().isEmpty())
-                .as("not undone once it copies again")
+                .as("not undone once replication continues")
                 .isTrue();
         source = Map.of("segment.bytes", "2097152");
         carriedOut();

@@ -75,7 +75,7 @@ final class ConfigComparisonTest {
         source = Map.of();
         here = Map.of("segment.bytes", "1048576");
         taken = here;
-        assertThat(only().kind()).as("removed at the source").isEqualTo(Kind.ONLY_DESTINATION);
+        assertThat(only().kind()).as("removed on the source").isEqualTo(Kind.ONLY_DESTINATION);
         assertThat(only().intended()).isFalse();
     }
 

@@ -403,7 +403,7 @@ final class GroupSyncTest {
         site.nowMs.addAndGet(part);
         assertThatThrownBy(this::round).hasStackTraceContaining("no route");
         assertThat(commits.commits())
-                .as("a failed copy waits for its failover too")
+                .as("a failed mirror partition also waits for its failover")
                 .hasSize(before + 3);
         site.state(A0, 7, StateName.STOPPED);
         site.nowMs.addAndGet(part);
