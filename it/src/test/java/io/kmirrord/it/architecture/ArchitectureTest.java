@@ -43,7 +43,7 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule packagesHaveNoCycles =
-            slices().matching("io.kmirrord.(**)").should().beFreeOfCycles().as("no package circles");
+            slices().matching("io.kmirrord.(**)").should().beFreeOfCycles().as("no package cycles");
 
     @ArchTest
     static final ArchRule onlyOnePackageTouchesBrokerInternals = noClasses()

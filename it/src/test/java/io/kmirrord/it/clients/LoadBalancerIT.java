@@ -116,7 +116,7 @@ final class LoadBalancerIT {
         HaProxy added = haproxy("added").configure(addresses());
         added.start();
         assertThatThrownBy(() -> clusterId(added.bootstrap(Fleet.INPUT), SEVERAL_CHECKS))
-                .as("a new HAProxy that has heard only east")
+                .as("a new HAProxy that has a response only from east")
                 .hasCauseInstanceOf(TimeoutException.class);
         daemon("west").start();
         assertThat(clusterId(added.bootstrap(Fleet.INPUT))).isEqualTo(west);

@@ -150,7 +150,7 @@ class CommandsDuringOutagesIT {
         assertThat(Poll.until(
                         SOON,
                         () -> Console.at(fixture.destination(), "list").out().contains("STOPPED 4")))
-                .as("what was requested is done once there is a daemon")
+                .as("the request is carried out once a daemon runs")
                 .isTrue();
     }
 }

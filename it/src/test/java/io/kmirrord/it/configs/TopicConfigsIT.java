@@ -206,6 +206,6 @@ class TopicConfigsIT {
             there.set("pacer", Map.of("max.message.bytes", bytes));
             awaitHere("pacer", Map.of("segment.ms", HOUR, "max.message.bytes", bytes));
         }
-        assertThat(memory("odd")).as("rounds went by").isEqualTo(before);
+        assertThat(memory("odd")).as("rounds have passed").isEqualTo(before);
     }
 }

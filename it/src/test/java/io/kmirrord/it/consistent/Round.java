@@ -110,7 +110,7 @@ final class Round {
         note("destination: " + after);
         if (failover.refused()) {
             before.forEach((partition, offsets) -> assertThat(after)
-                    .as("a refusal truncates nothing")
+                    .as("a rejected failover truncates nothing")
                     .hasEntrySatisfying(
                             partition,
                             now -> assertThat(now.highWatermark()).isGreaterThanOrEqualTo(offsets.highWatermark())));

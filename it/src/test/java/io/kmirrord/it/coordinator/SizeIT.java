@@ -65,7 +65,7 @@ class SizeIT {
             commands.measure("resume", () -> commands.run("resume", "--topics", "size-.*"));
             commands.measure("restart of the daemon", commands::restartDaemon);
             commands.measure("failover", () -> commands.run("failover", "--yes"));
-            assertThat(other.failure()).as("writes to other topics go on").isNull();
+            assertThat(other.failure()).as("writes to other topics continue").isNull();
         }
     }
 

@@ -156,7 +156,7 @@ class MirrorLifecycleIT {
         operator.requireFenced("deleted");
         operator.stopDaemons();
         assertThat(operator.destination("deleted"))
-                .as("nothing fetched, nothing cut, up to their end")
+                .as("nothing was fetched or truncated before the daemons stopped")
                 .isEqualTo(copied);
 
         // A recreated state topic has no record of which topics are mirrored and fenced, so restarted daemons reject it

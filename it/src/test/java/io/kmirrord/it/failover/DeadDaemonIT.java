@@ -111,7 +111,7 @@ class DeadDaemonIT {
                 .containsAll(own);
         fixture.mirrors().awaitState(fixture.mirror(), "lonely", PARTITIONS, StateName.STOPPED, LONG);
         assertThat(ledBy(node, "lonely"))
-                .as("leaderships that moved to the living daemon")
+                .as("leaderships that moved to the running daemon")
                 .hasSize(PARTITIONS);
         assertThat(controller()).as("no controller had to step down").isEqualTo(controller);
         Records.write(fixture.destination(), "lonely", PARTITIONS, 100);

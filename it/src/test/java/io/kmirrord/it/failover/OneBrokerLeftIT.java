@@ -130,7 +130,7 @@ class OneBrokerLeftIT {
             others.forEach(node -> node.awaitReady(SOON));
         }
         Poll.until(SOON, () -> leaderless().isEmpty());
-        assertThat(leaderless()).as("partitions without a leader, for good").isEmpty();
+        assertThat(leaderless()).as("partitions that remain without a leader").isEmpty();
         fixture.mirrors().awaitState(MIRROR, "orders", PARTITIONS, StateName.STOPPED, SOON);
     }
 

@@ -95,7 +95,7 @@ class PlannedLossIT {
                 lost.size(),
                 Console.at(here, "history", MIRROR, "--last", "1").out());
         assertThat(planned)
-                .as("nobody here can know what the source took after its last answer")
+                .as("the destination cannot count what the source accepted after its last response")
                 .isBetween(KNOWN, (long) lost.size());
     }
 

@@ -160,7 +160,7 @@ class GroupFailoverIT {
         assertThat(consumed).isBetween(before.synced(), before.committed());
         assertThat(place).isEqualTo(AfterStop.offset(fixture, partition, consumed));
         assertThat(copied < before.committed() || !behind)
-                .as("the copy ends at %d, and %d was read", copied, before.committed())
+                .as("the mirror partition ends at %d, and %d was read", copied, before.committed())
                 .isTrue();
         Records.write(fixture.destination(), partition, LOCAL, "local");
         SortedMap<Long, Integer> readable = new TreeMap<>();

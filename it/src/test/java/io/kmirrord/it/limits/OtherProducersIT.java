@@ -85,7 +85,9 @@ class OtherProducersIT {
         boolean ended = Poll.until(PHASE, () -> phase != Phase.NO_COPY && copied(mirror, topic) >= RECORDS);
         List<Long> took = producer.take();
         double speed = (copied(mirror, topic) - first) / 1e3 / ((System.nanoTime() - begun) / 1e9);
-        assertThat(took).as("records in %s, copy at its end: %s", phase, ended).isNotEmpty();
+        assertThat(took)
+                .as("records in %s, replication finished: %s", phase, ended)
+                .isNotEmpty();
         Measured now = new Measured(took.get(took.size() / 2) / 1e6, took.get((int) (took.size() * 0.99)) / 1e6, speed);
         System.out.println(phase + " " + now);
         measured.computeIfAbsent(phase, one -> new ArrayList<>()).add(now);

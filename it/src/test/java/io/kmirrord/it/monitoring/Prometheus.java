@@ -89,7 +89,7 @@ final class Prometheus implements AutoCloseable {
                 dir.resolve("prometheus.log")));
         Prometheus started = new Prometheus(address, process);
         assertThat(Poll.until(SOON, started::answers))
-                .as("%s answers, see %s", process, process.logFile())
+                .as("%s responds; see %s", process, process.logFile())
                 .isTrue();
         return started;
     }

@@ -175,7 +175,7 @@ class IncompleteMirrorIT {
         awaitTable("outage");
         awaitTable("in-time");
         assertThat(fixture.mirrors().states(STRICT, "in-time").values())
-                .as("not copied anew")
+                .as("not replicated again from scratch")
                 .allSatisfy(state -> assertThat(state.memory().cuts().count()).isZero());
 
         fixture.mirrors().request(STRICT, List.of("pause"), Desired.MIRRORING);

@@ -100,7 +100,9 @@ class KerberosIT {
             realm.reachable(false);
             WireException away = clients.refusal(clients.profile("away", keys(Listener.SASL_TLS, "mirror", next)));
             assertThat(away).hasMessageContaining("Connection refused");
-            assertThat(away.category()).as("says nothing about the keys").isEqualTo(ErrorCategory.RETRY);
+            assertThat(away.category())
+                    .as("an unreachable KDC does not mean that the keys are wrong")
+                    .isEqualTo(ErrorCategory.RETRY);
         } finally {
             realm.reachable(true);
         }

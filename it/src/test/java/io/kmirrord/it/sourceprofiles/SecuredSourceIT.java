@@ -126,7 +126,7 @@ class SecuredSourceIT {
                         SOON,
                         () -> fixture.notSynced()
                                 .contains("cannot read " + profiles().dir())))
-                .as("a host without the profile is reported before a partition is there")
+                .as("a host without the profile is reported before it leads a partition")
                 .isTrue();
         profiles().write("west", profile(SecuredListeners.PASSWORD));
         fixture.startTopics(List.of(TOPIC));

@@ -120,7 +120,7 @@ class TokensIT {
         assertThat(expired)
                 .hasMessageContaining("the token from file://" + file + " expired at ")
                 .hasMessageNotContaining("\n");
-        assertThat(refusal(profile).getCause()).as("not tried again").isSameAs(expired.getCause());
+        assertThat(refusal(profile).getCause()).as("not retried").isSameAs(expired.getCause());
 
         clients.file("token", listeners.tokens().token(ID, Duration.ofHours(1)) + "\n");
         assertThat(clients.read("file")).as("its clients stay").isSameAs(profile);

@@ -94,12 +94,12 @@ final class ConsumerFetchIT {
         assertThat(agrees.divergingEpoch()).isEqualTo(-1);
         assertThat(agrees.bytes()).isPositive();
         assertThat(RawFetch.fetch(leader, topic.name(), 7, current, 5).divergingEpoch())
-                .as("at the end, where an epoch of the leader's own would begin")
+                .as("at the log end, where an epoch of the leader's own would start")
                 .isEqualTo(-1);
         assertThat(RawFetch.fetch(leader, topic.name(), 6, current, 1))
                 .isEqualTo(new RawFetch.Answer(Errors.NONE, 1, 3, 0));
         assertThat(RawFetch.fetch(leader, topic.name(), 6, current, 3))
-                .as("an epoch that never was")
+                .as("an epoch that never existed")
                 .isEqualTo(new RawFetch.Answer(Errors.NONE, 1, 3, 0));
         assertThat(RawFetch.fetch(leader, topic.name(), 6, current - 1, 5).error())
                 .isEqualTo(Errors.FENCED_LEADER_EPOCH);

@@ -66,7 +66,7 @@ final class ShutdownIT {
         assertThat(waiting).as("AWAIT is pending").isNotDone();
 
         assertThat(node.process().stop(BOUND))
-                .as("the broker ends by itself within " + BOUND)
+                .as("the broker exits without being killed within " + BOUND)
                 .isTrue();
         assertThat(disconnected.await(10, TimeUnit.SECONDS)).isTrue();
         assertThatThrownBy(() -> waiting.get(10, TimeUnit.SECONDS))

@@ -60,7 +60,7 @@ final class ProducerResetIT {
                 .as("sequence 3 of the mirrored part is not this one")
                 .isEqualTo(stored(first + 6));
         assertThat(send(cluster, topic, MIRRORED_PID, 0))
-                .as("a repetition of what was stored here")
+                .as("a retry of a batch that the destination stored")
                 .isEqualTo(stored(first));
         assertThat(send(cluster, topic, LOCAL_PID, 0))
                 .as("Lost local producer state: a live local producer is known on the new leader")

@@ -140,7 +140,7 @@ final class TransactionVersionIT {
             assertThat(topic.describe(NODE).lastStableOffset()).isZero();
             assertNoErrorLine(name);
             assertThatThrownBy(() -> abortByHand(new TopicPartition(name, 0)))
-                    .as("an operator's tool is told that its marker is not written")
+                    .as("an operator's tool gets an error for a marker that is not written")
                     .hasRootCauseInstanceOf(UnsupportedForMessageFormatException.class);
 
             Fences.put(cluster, topic.id, Fences.in(Phase.STOPPING));

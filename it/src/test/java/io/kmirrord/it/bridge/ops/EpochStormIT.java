@@ -101,7 +101,9 @@ final class EpochStormIT {
                     bystander.latency(calm, end).comparedTo(bystander.latency(calm - CALM_RECORDS, calm)));
 
             assertThat(bystander.failure()).as("a record that failed").isNull();
-            assertThat(registrations(cluster)).as("fenced or registered anew").isEqualTo(registrations);
+            assertThat(registrations(cluster))
+                    .as("no broker was fenced or registered again")
+                    .isEqualTo(registrations);
             assertThat(meters.number(GAUGE + "TimedOutBrokerHeartbeatCount", "Value"))
                     .isEqualTo(timedOut);
             assertThat(answered)

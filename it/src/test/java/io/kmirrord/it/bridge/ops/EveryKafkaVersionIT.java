@@ -242,7 +242,7 @@ final class EveryKafkaVersionIT {
         topic.phase(Phase.STOPPED, 2 * BLOCK);
         assertThatThrownBy(() -> bridges.call(
                         topic.awaitLeader(), new Request.Read(topic.partition(), 19, 1 << 20), Response.Records.class))
-                .as("clients write here now")
+                .as("the partition is now open to clients")
                 .hasMessageContaining("is not mirrored");
         bridges.write(new Request.ReserveProducerIds(5_000_000));
     }

@@ -265,7 +265,9 @@ final class HostileSocketIT {
                 }
             }
             assertThat(told).isBetween(9 * MAX_CONNECTIONS, 10 * MAX_CONNECTIONS - 1);
-            assertThat(State.now()).as("of who was there before").isEqualTo(before);
+            assertThat(State.now())
+                    .as("an earlier connection sees an unchanged broker")
+                    .isEqualTo(before);
         } finally {
             for (RawSocket peer : crowd) {
                 peer.close();

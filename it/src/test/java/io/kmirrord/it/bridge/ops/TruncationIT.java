@@ -131,7 +131,7 @@ final class TruncationIT {
         assertThat(bridges.call(leader, patient, Response.Cut.class)).isEqualTo(new Response.Cut(40, 3));
         topic.begin();
         assertThat(bridges.call(leader, patient, Response.Cut.class))
-                .as("an answer that was lost")
+                .as("a retry after a lost response")
                 .isEqualTo(new Response.Cut(40, 3));
         topic.append(40, Batches.plain(40, 4, 3, "again"));
         BridgeException over = bridges.refusal(leader, patient);
