@@ -86,7 +86,7 @@ final class LoginBackoffTest {
         assertThat(backoff.refusal(peer(1))).isNull();
         assertThat(backoff.refusal(peer(3))).isNull();
         backoff.refused(peer(1), credentials);
-        assertThat(waits(1)).as("as after a first refusal").isLessThan(Duration.ofSeconds(62));
+        assertThat(waits(1)).as("as after a first rejection").isLessThan(Duration.ofSeconds(62));
     }
 
     @Test
@@ -97,7 +97,9 @@ final class LoginBackoffTest {
             assertThat(backoff.refusal(peer(3))).isNull();
             assertThat(backoff.refusal(peer(1))).isSameAs(credentials);
         }
-        assertThat(waits(1)).as("it has refused three times in a row").isGreaterThan(Duration.ofMinutes(2));
+        assertThat(waits(1))
+                .as("the broker has rejected the credentials three times in a row")
+                .isGreaterThan(Duration.ofMinutes(2));
     }
 
     @Test

@@ -76,7 +76,7 @@ final class ExportIT {
                     .isEqualTo(Reason.NOT_EMPTY);
             get(StateExport.importInto(target, tool, new StringReader(file), true));
             assertThat(export(target, to).lines().skip(1).toList())
-                    .as("but for the heartbeat and where it came from, the same lines")
+                    .as("the same lines, except for the heartbeat and the origin of the import")
                     .filteredOn(line -> !line.contains("RestoredFrom"))
                     .isEqualTo(file.lines()
                             .skip(1)

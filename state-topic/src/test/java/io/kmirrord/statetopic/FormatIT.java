@@ -64,7 +64,7 @@ final class FormatIT {
                                 .map(GoldenRecord::key)
                                 .collect(Collectors.toSet()));
                 assertThat(last.values()).allSatisfy(record -> {
-                    assertThat(record.value()).as("written here").doesNotContain(GoldenRecord.LATER_FIELD);
+                    assertThat(record.value()).as("written by this release").doesNotContain(GoldenRecord.LATER_FIELD);
                     assertThat(expected).contains(record.record());
                 });
             }
@@ -89,7 +89,7 @@ final class FormatIT {
             assertThat(records(topic)).isEqualTo(before);
             assertThat(topic.stats().unreadable()).isEqualTo(4);
             get(writer.write(List.of(Samples.beat(4, 2))));
-            assertThat(records(topic)).as("and reading goes on").contains(Samples.beat(4, 2));
+            assertThat(records(topic)).as("reading continues").contains(Samples.beat(4, 2));
             try (StateTopic late = get(StateClients.open(config, false))) {
                 assertThat(late.stats().unreadable()).isEqualTo(4);
                 assertThat(late.stats().skipped())

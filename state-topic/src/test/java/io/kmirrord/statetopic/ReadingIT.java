@@ -157,7 +157,9 @@ final class ReadingIT {
                 beatEverywhere(writer, beat);
                 Set<StateRecord> view = records(live);
                 try (StateTopic late = get(StateClients.open(config, false))) {
-                    assertThat(records(late)).as("the view of who begins now").isEqualTo(view);
+                    assertThat(records(late))
+                            .as("the view of a reader that starts now")
+                            .isEqualTo(view);
                     return late.stats().recordsRead() < live.stats().recordsRead() / 3;
                 }
             });

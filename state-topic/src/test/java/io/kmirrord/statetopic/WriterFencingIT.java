@@ -59,7 +59,7 @@ final class WriterFencingIT {
                 assertThat(older.process().awaitExit(Duration.ofMinutes(1))).isTrue();
                 assertThat(older.said()).contains("ended: FENCED");
                 get(newer.write(List.of(Samples.beat(NODE, 3))));
-                assertThat(operations(topic)).as("nothing came late").isEqualTo(landed);
+                assertThat(operations(topic)).as("no write arrived late").isEqualTo(landed);
                 assertThat(older.acknowledged()).isGreaterThanOrEqualTo(100);
                 for (int i = 0; i < older.acknowledged(); i++) {
                     assertThat(landed).contains(Samples.operation("west-" + i, "op-" + i));

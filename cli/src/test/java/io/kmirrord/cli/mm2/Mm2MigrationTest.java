@@ -211,7 +211,7 @@ final class Mm2MigrationTest {
                         "groups.exclude"))
                 .isEqualTo(".*");
         assertThat(setting(mirror(Map.of("groups", "")), "groups.exclude"))
-                .as("an empty list means none there, and all here")
+                .as("an empty list means no groups in MirrorMaker 2, and all groups in kmirrord")
                 .isEqualTo(".*");
     }
 

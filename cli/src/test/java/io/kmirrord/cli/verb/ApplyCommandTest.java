@@ -206,7 +206,7 @@ final class ApplyCommandTest {
         cluster.run("stop", "west");
         unchangedButLeft(apply("mirrors: {}\n", "--prune", "-o", "json"));
         assertThat(cluster.state.view().mirrors())
-                .as("a failback needs to know where it ended")
+                .as("a failback needs the last mirrored position")
                 .containsExactly("west");
     }
 

@@ -193,7 +193,7 @@ final class SalvageCommandTest {
                         "orders-0/17-7-1", "FAILED", "orders-1/17-7-2", "NO_ANSWER", "users-0/17-7-3", "DELETED"));
         assertThat(rows.get(0).path("reason").asText()).contains("read-only file system");
         assertThat(cluster.state.view().openRequests(DaemonRequest.SalvagePruneRequest.class, 2, FakeCluster.NOW_MS))
-                .as("stands for the daemon that is silent")
+                .as("the request remains open for the unresponsive daemon")
                 .hasSize(1);
     }
 

@@ -329,7 +329,7 @@ final class StartCommandTest {
                 .contains("would cut invoices-0: 3 records");
         assertThat(values(cluster, DaemonRequest.StartRequest.class)).isEmpty();
         assertThat(cluster.state.view().openRequests("west", FakeCluster.NOW_MS))
-                .as("nothing stays behind")
+                .as("no request remains open")
                 .isEmpty();
     }
 

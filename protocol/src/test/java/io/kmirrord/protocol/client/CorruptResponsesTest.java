@@ -107,7 +107,7 @@ final class CorruptResponsesTest {
         try (WireClient client = NettyWireClient.create(config(), resources)) {
             boolean accepted = ask(client, damage.api());
             assertThat(Poll.until(LIMIT, () -> resources.budget().reservedBytes() == 0))
-                    .as("memory of fetches is given back")
+                    .as("the memory of fetches is released")
                     .isTrue();
             return accepted;
         }

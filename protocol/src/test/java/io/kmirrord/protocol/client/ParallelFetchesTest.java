@@ -174,7 +174,9 @@ final class ParallelFetchesTest {
             for (CompletableFuture<FetchResult> fetch : three) {
                 fetch.get(LIMIT.toSeconds(), TimeUnit.SECONDS).close();
             }
-            assertThat(fetches.fetch(at(8))).as("there is room again").isPresent();
+            assertThat(fetches.fetch(at(8)))
+                    .as("another fetch is accepted again")
+                    .isPresent();
         }
     }
 

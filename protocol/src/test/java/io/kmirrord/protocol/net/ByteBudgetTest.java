@@ -62,7 +62,7 @@ final class ByteBudgetTest {
         assertThat(budget.reserveSpare(1)).as("the last quarter").isNull();
         spare.resize(20);
         Reservation ordinary = budget.reserve(70).join();
-        assertThat(budget.reserveSpare(20)).as("more than there is").isNull();
+        assertThat(budget.reserveSpare(20)).as("more than the remaining budget").isNull();
         CompletableFuture<Reservation> waiting = budget.reserve(60);
         assertThat(budget.reserveSpare(1)).as("others wait").isNull();
         ordinary.release();

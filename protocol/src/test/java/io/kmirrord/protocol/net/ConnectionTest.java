@@ -231,7 +231,7 @@ final class ConnectionTest {
         CompletableFuture<MetadataResponseData> first = ask();
         assertThat(sent()).isZero();
         answer(0, "one", 400);
-        assertThat(first).as("the answer itself is not held back").isCompleted();
+        assertThat(first).as("the response itself is not delayed").isCompleted();
         CompletableFuture<MetadataResponseData> second = ask();
         channel.advanceTimeBy(399, TimeUnit.MILLISECONDS);
         channel.runScheduledPendingTasks();
@@ -286,7 +286,9 @@ final class ConnectionTest {
         assertThat(logins).as("nothing happens without a call").isEmpty();
         CompletableFuture<MetadataResponseData> held = ask();
         assertThat(sent()).as("the call waits").isEqualTo(-1);
-        assertThat(logins).as("the login waits for what is in flight").isEmpty();
+        assertThat(logins)
+                .as("the authentication waits for the requests in flight")
+                .isEmpty();
         answer(0, "one", 0);
         assertThat(young).isCompleted();
         assertThat(logins).hasSize(1);

@@ -60,7 +60,7 @@ final class HealthRulesTest {
         assertThat(judge(CHECKS - 1, absent()).state()).isEqualTo(State.UNREACHABLE);
         assertThat(judge(1, absent()).state()).isEqualTo(State.LOST);
         assertThat(judge.health().text()).contains("was deleted", "mirrorctl state import");
-        assertThat(judge(1, well(5, 5)).state()).as("for good").isEqualTo(State.LOST);
+        assertThat(judge(1, well(5, 5)).state()).as("the loss is permanent").isEqualTo(State.LOST);
     }
 
     @Test
@@ -120,7 +120,9 @@ final class HealthRulesTest {
         assertThat(health.state()).isEqualTo(State.UNREACHABLE);
         assertThat(health.text()).contains("partitions [1] are not responding").doesNotContain("[]");
         assertThat(judge.judge(well(5, 5), PATIENCE_MS + 2)).isEqualTo(Health.HEALTHY);
-        assertThat(judge.judge(silent, PATIENCE_MS + 3)).as("counts anew").isEqualTo(Health.HEALTHY);
+        assertThat(judge.judge(silent, PATIENCE_MS + 3))
+                .as("the timeout restarts")
+                .isEqualTo(Health.HEALTHY);
     }
 
     @Test

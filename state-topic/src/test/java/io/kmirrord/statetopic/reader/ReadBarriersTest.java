@@ -40,7 +40,7 @@ final class ReadBarriersTest {
         assertThat(barriers.toAsk()).containsExactly(1, 2);
         barriers.answered(1, 10);
         barriers.check(Map.of(1, 10L, 2, 0L), 0);
-        assertThat(done).as("partition 2 has not answered").isEmpty();
+        assertThat(done).as("partition 2 has not responded").isEmpty();
         barriers.answered(2, 5);
         barriers.check(Map.of(1, 10L, 2, 4L), 0);
         assertThat(done).isEmpty();
@@ -56,10 +56,12 @@ final class ReadBarriersTest {
         assertThat(barriers.toAsk()).containsExactly(1);
         add("second", 1);
         add("third", 1, 2);
-        assertThat(barriers.toAsk()).as("1 is being asked").containsExactly(2);
+        assertThat(barriers.toAsk())
+                .as("a request for partition 1 is in flight")
+                .containsExactly(2);
         barriers.answered(1, 3);
         barriers.check(Map.of(1, 3L), 0);
-        assertThat(done).as("the answer is older than the second question").containsExactly("first");
+        assertThat(done).as("the response is older than the second barrier").containsExactly("first");
         assertThat(barriers.toAsk()).containsExactly(1);
         barriers.answered(1, 4);
         barriers.answered(2, 0);
@@ -111,7 +113,7 @@ final class ReadBarriersTest {
         barriers.answered(1, 10);
         barriers.leaderless(barriers.open(), Set.of(2));
         assertThat(done)
-                .as("who cannot do without is told at once")
+                .as("a caller that needs the partition fails immediately")
                 .singleElement()
                 .asString()
                 .contains("all UNREACHABLE", "partitions [2]");

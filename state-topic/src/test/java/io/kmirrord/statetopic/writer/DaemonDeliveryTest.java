@@ -278,7 +278,7 @@ final class DaemonDeliveryTest {
         assertThat(delivery.attempt(List.of())).isInstanceOf(Attempt.Again.class);
         assertThat(delivery.attempt(List.of())).isInstanceOf(Attempt.Again.class);
         assertThat(delivery.attempt(List.of(write(1, "a"))))
-                .as("what the coordinator knows is the predecessor's")
+                .as("the coordinator's state is that of its predecessor")
                 .isInstanceOf(Attempt.HandedOver.class);
     }
 

@@ -231,10 +231,10 @@ class LogComparisonTest {
     void epochEntriesCountWhereTheirBatchesAre() throws IOException {
         assertThat(epochsOf()).as("an empty range").isEqualTo("[]");
         assertThat(epochsOf(5, 10, 15)).isEqualTo("[0=5, 3=10]");
-        assertThat(epochsOf(5, 12)).as("10 is gone").isEqualTo("[0=5, 3=12]");
-        assertThat(epochsOf(12)).as("all of epoch 0 is gone").isEqualTo("[3=12]");
-        assertThat(epochsOf(5)).as("all of epoch 3 is gone").isEqualTo("[0=5]");
-        assertThat(epochsOf(8)).as("it begins inside of a batch").isEqualTo("[3=8]");
+        assertThat(epochsOf(5, 12)).as("offset 10 was removed").isEqualTo("[0=5, 3=12]");
+        assertThat(epochsOf(12)).as("all of epoch 0 was removed").isEqualTo("[3=12]");
+        assertThat(epochsOf(5)).as("all of epoch 3 was removed").isEqualTo("[0=5]");
+        assertThat(epochsOf(8)).as("the log starts inside a batch").isEqualTo("[3=8]");
     }
 
     /** Returns the entries of the checkpoint 0=0, 3=10 for batches of five records. */

@@ -119,7 +119,7 @@ final class SimulationTest {
                         "opening backwards",
                         "opening GROUP_ACTIVE",
                         "opening WITHIN_LOG");
-        assertThat(refusals).as("commits that came too late").isGreaterThan(30);
+        assertThat(refusals).as("commits that arrived too late").isGreaterThan(30);
     }
 
     private static GroupOffset counted(

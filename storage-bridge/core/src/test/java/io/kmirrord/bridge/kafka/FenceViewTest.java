@@ -34,12 +34,14 @@ final class FenceViewTest {
     void aMovedProducerIsRecognizedByItsIdAndALocalOneIsNeverMistakenForIt() {
         nextProducerId(7 * SLOT + 5_000);
         assertThat(fences.isFromElsewhere(3))
-                .as("a source that never was a destination")
+                .as("a source that has never been a destination")
                 .isTrue();
         assertThat(fences.isFromElsewhere(9 * SLOT + 1))
                 .as("a source that was one")
                 .isTrue();
-        assertThat(fences.isFromElsewhere(7 * SLOT + 12)).as("given out here").isFalse();
+        assertThat(fences.isFromElsewhere(7 * SLOT + 12))
+                .as("assigned by this cluster")
+                .isFalse();
         assertThat(fences.isFromElsewhere(-1)).as("not idempotent").isFalse();
     }
 }

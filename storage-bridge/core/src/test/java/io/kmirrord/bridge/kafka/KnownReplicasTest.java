@@ -144,7 +144,7 @@ final class KnownReplicasTest {
         assertThat(KnownReplicas.judge(joining(3, 7), partition(1, 9, List.of(1), List.of(3), 1, 2, 3), 3, never))
                 .isEqualTo(Verdict.KEEP_AS_GOOD);
         assertThat(KnownReplicas.judge(joining(3, 7), partition(-1, 9, List.of(1), 1, 2, 3), 3, never))
-                .as("no leader to copy from")
+                .as("no leader to replicate from")
                 .isEqualTo(Verdict.KEEP);
     }
 }

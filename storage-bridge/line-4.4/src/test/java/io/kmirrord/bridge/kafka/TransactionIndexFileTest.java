@@ -44,7 +44,7 @@ final class TransactionIndexFileTest {
             index.append(aborted(0, 1, 42));
             index.append(aborted(2, 44, 45));
             assertThat(index.collectAbortedTxns(2, 10).abortedTransactions())
-                    .as("a reader of offsets 2 to 9 is not told of the transaction that they belong to")
+                    .as("a fetch of offsets 2 to 9 does not get the aborted transaction that they belong to")
                     .isEmpty();
             byte[] before = Files.readAllBytes(file);
             assertThat(TransactionIndexFile.check(file)).isEqualTo(1);

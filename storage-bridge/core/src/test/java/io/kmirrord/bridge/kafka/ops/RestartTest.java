@@ -41,7 +41,9 @@ final class RestartTest {
         Restart started = new Restart(request(0), 4, true);
         assertThat(started.left(40, 40)).isTrue();
         assertThat(started.left(40, 41)).as("appended").isFalse();
-        assertThat(started.left(0, 40)).as("a log that happens to end there").isFalse();
+        assertThat(started.left(0, 40))
+                .as("a log that happens to end at the same offset")
+                .isFalse();
         assertThat(started.left(0, 0)).as("emptied by another").isFalse();
     }
 }
