@@ -24,9 +24,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Desired states to change.
+ * Plans the change of the desired states of a mirror's topics.
  *
- * @param patterns which topics; empty: all of the mirror
+ * @param patterns select the topics; empty for all topics of the mirror
  * @param deleted topics that are known to be deleted on the destination, which changes only the text of their steps
  */
 public record DesiredStatePlan(

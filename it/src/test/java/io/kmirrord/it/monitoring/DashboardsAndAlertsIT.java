@@ -83,7 +83,7 @@ final class DashboardsAndAlertsIT {
     /** The source requires a client certificate, so that the certificate's expiry is shown too. */
     @BeforeAll
     static void start() throws IOException {
-        Prometheus.assumeThere();
+        Prometheus.assumeInstalled();
         CertificateAuthority authority =
                 CertificateAuthority.create(CLUSTERS.dir().resolve("certificates"));
         SecuredListeners listeners = new SecuredListeners(authority);

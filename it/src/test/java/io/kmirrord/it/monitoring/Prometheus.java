@@ -52,10 +52,10 @@ final class Prometheus implements AutoCloseable {
     }
 
     /** Skips the test if Prometheus is not installed. */
-    static void assumeThere() {
-        boolean there = Arrays.stream(System.getenv("PATH").split(":", -1))
+    static void assumeInstalled() {
+        boolean installed = Arrays.stream(System.getenv("PATH").split(":", -1))
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, PROGRAM)));
-        assumeTrue(there, PROGRAM + " is not on PATH here: install it to run this test");
+        assumeTrue(installed, PROGRAM + " is not on PATH here: install it to run this test");
     }
 
     /**

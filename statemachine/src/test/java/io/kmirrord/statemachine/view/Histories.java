@@ -124,7 +124,7 @@ final class Histories {
         return history.stream().anyMatch(record -> record.key().equals(key) && record.value() == null);
     }
 
-    /** The owner of the greatest key tombstones lower ones, or an operator forgets any record. */
+    /** Tombstones a random partition state, as the owner of a higher key or an operator would. */
     private void tombstone() {
         if (history.isEmpty()) {
             return;
