@@ -11,6 +11,7 @@ final class History {
     private final long startNanos = System.nanoTime();
     private final List<String> events = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
+    private final Advice advice = new Advice(this::add, this::violation);
 
     History(long seed) {
         this.seed = seed;
@@ -39,6 +40,10 @@ final class History {
     void abort(Throwable cause) {
         add("OUTCOME of seed %d: aborted by %s".formatted(seed, cause));
         cause.printStackTrace(System.out);
+    }
+
+    Advice advice() {
+        return advice;
     }
 
     List<String> violations() {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
 
-/** Runs {@code mirrorctl} for one mirror of a named cluster, and enters each command and its output in the history. */
+/** Runs {@code mirrorctl} for one mirror of a named cluster, enters each command and its output in the history, and checks the printed commands. */
 record Operator(Path namedClusters, String cluster, String mirror, History history) {
     private static final int INTERNAL_ERROR = 1;
     private static final int USAGE_ERROR = 2;
@@ -58,6 +58,8 @@ record Operator(Path namedClusters, String cluster, String mirror, History histo
                         result.out().startsWith("{") ? json(result) : result.out()));
         if (result.exitCode() == INTERNAL_ERROR || result.exitCode() == USAGE_ERROR) {
             history.violation(command + " exits with " + result.exitCode() + ": " + result.err());
+        } else {
+            checkAdvice(line(command, options), result);
         }
         return result;
     }
@@ -74,8 +76,14 @@ record Operator(Path namedClusters, String cluster, String mirror, History histo
         Console result = execute(text -> {}, line);
         if (result.exitCode() == INTERNAL_ERROR || result.exitCode() == USAGE_ERROR) {
             history.violation(line + " exits with " + result.exitCode() + ": " + result.err() + result.out());
+        } else {
+            checkAdvice(line, result);
         }
         return json(result);
+    }
+
+    private void checkAdvice(List<String> line, Console result) {
+        history.advice().check(cluster, line, result, arguments -> mirrorctl(text -> {}, arguments));
     }
 
     Operator of(String otherCluster, String otherMirror) {
@@ -92,6 +100,10 @@ record Operator(Path namedClusters, String cluster, String mirror, History histo
     private Console execute(Consumer<String> progress, List<String> line) {
         List<String> arguments = new ArrayList<>(List.of("--cluster", cluster));
         arguments.addAll(line);
+        return mirrorctl(progress, arguments);
+    }
+
+    private Console mirrorctl(Consumer<String> progress, List<String> arguments) {
         return Console.in(
                 Map.of("MIRRORCTL_CLUSTERS", namedClusters.toString()), progress, arguments.toArray(String[]::new));
     }

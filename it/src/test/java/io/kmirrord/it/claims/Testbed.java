@@ -149,6 +149,7 @@ record Testbed(Layout layout, Site west, Site east, Map<String, FaultLink> links
 
     /** Removes all mirrors, and the topics whose names contain a text. */
     void clear(String text, History history) {
+        history.advice().end();
         for (String cluster : List.of("west", "east")) {
             Operator lister = new Operator(namedClusters, cluster, "", history);
             for (JsonNode mirror : lister.report("list").path("mirrors")) {

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.it.claims;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.it.fixture.Console;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class AdviceTest {
+    private static final Console REJECTION = new Console(3, "", "mirrorctl: KM2009");
+    private static final String RESUME = "--cluster east resume west --dry-run";
+
+    private final List<String> violations = new ArrayList<>();
+    private final List<String> ran = new ArrayList<>();
+    private final Map<String, Console> results = new HashMap<>();
+    private final Advice advice = new Advice(note -> {}, violations::add);
+
+    private Console run(List<String> line) {
+        ran.add(String.join(" ", line));
+        return results.getOrDefault(String.join(" ", line), new Console(0, "", ""));
+    }
+
+    private void print(String line, Console result) {
+        advice.check("east", List.of(line.split(" ", -1)), result, this::run);
+    }
+
+    private void describe(String out) {
+        results.put("--cluster east describe west", new Console(0, out, ""));
+        print("describe west", new Console(0, out, ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Next: run `mirrorctl resume west`.",
+                "Next: when the drill is over, run `mirrorctl --cluster east resume west`.",
+                "It fails if it is paused. Run `mirrorctl resume west`, then retry; if not, wait",
+                "More steps: mirrorctl resume west",
+                "to continue:\n    mirrorctl resume west\n",
+                "{\"findings\":[{\"remedy\":\"run `mirrorctl resume west`\"}]}"
+            })
+    void aRejectedCommandIsAViolation(String out) {
+        results.put(RESUME, REJECTION);
+        describe(out);
+        assertThat(violations).singleElement().asString().contains("is rejected", RESUME, "KM2009");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "run `mirrorctl resume`",
+                "run `mirrorctl resume MIRROR`",
+                "run `mirrorctl continue west`",
+                "if it is paused, run `mirrorctl resume west --all-topics`",
+                "remove it with `mirrorctl config --remove-exclude`"
+            })
+    void aMalformedCommandIsAViolationEvenWithAPrecondition(String out) {
+        describe(out);
+        assertThat(violations).hasSize(1);
+        assertThat(ran).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "start the daemons, then run `mirrorctl resume west`",
+                "When west is back, run `mirrorctl resume west`.",
+                "run `mirrorctl resume west` once the disk has space",
+                "run `mirrorctl resume west --topics TOPIC`",
+                "end the pause with `mirrorctl resume`"
+            })
+    void aCommandThatIsNotMeantToRunYetMayBeRejected(String out) {
+        results.put(RESUME, REJECTION);
+        describe(out);
+        assertThat(violations).isEmpty();
+    }
+
+    @Test
+    void aPreconditionDoesNotExcuseAMissingOption() {
+        results.put(RESUME, new Console(2, "", "--peer is missing"));
+        describe("when west is back, run `mirrorctl resume west`");
+        assertThat(violations).hasSize(1);
+    }
+
+    @Test
+    void onlyTheSecondOfTwoStepsHasAPrecondition() {
+        results.put("--cluster east end-drill west --dry-run", REJECTION);
+        results.put(RESUME, REJECTION);
+        describe("run `mirrorctl end-drill west`, and then run `mirrorctl resume west`");
+        assertThat(violations).singleElement().asString().contains("end-drill west --dry-run: exit 3");
+    }
+
+    @Test
+    void aPlanMayNameAnObstacleButMustBeThatOfTheRightMove() {
+        results.put(
+                "--cluster east plan switchover west",
+                new Console(3, "", "mirrorctl: KM2030: topic a: west has 4 partitions"));
+        describe("run `mirrorctl plan switchover west`");
+        assertThat(violations).isEmpty();
+        results.put(
+                "--cluster east plan failback west",
+                new Console(3, "", "mirrorctl: KM2028: none of these topics is failed over"));
+        results.put(
+                "--cluster east plan failover east",
+                new Console(3, "", "mirrorctl: KM2001: mirror 'east' does not exist"));
+        describe("run `mirrorctl plan failback west` or `mirrorctl plan failover east`");
+        assertThat(violations).hasSize(2);
+    }
+
+    @Test
+    void onlyFormsThatChangeNothingAreRun() {
+        describe("""
+                `mirrorctl --cluster west failover east --topics 'a b,it'\\''s' --yes`
+                `mirrorctl promote west --accept PAUSED`
+                `mirrorctl plan switchover west --prepare`
+                `mirrorctl sync west`
+                `mirrorctl state import backup.jsonl`
+                """);
+        assertThat(violations).isEmpty();
+        assertThat(ran)
+                .containsExactly(
+                        "--cluster west failover east --topics a b,it's --yes --dry-run",
+                        "--cluster east promote west --accept PAUSED --dry-run",
+                        "--cluster east plan switchover west",
+                        "--cluster east describe west");
+    }
+
+    @Test
+    void aCommandIsRunOnceUntilTheOperatorChangesSomething() {
+        describe("run `mirrorctl resume west`");
+        describe("run `mirrorctl resume west`");
+        assertThat(ran).containsExactly(RESUME);
+        results.put(RESUME, REJECTION);
+        print("stop west --yes", new Console(7, "", "run `mirrorctl resume west`"));
+        assertThat(violations).hasSize(1);
+    }
+
+    @Test
+    void aChangeIsFollowedByTheNextLinesOfDescribe() {
+        results.put("--cluster east describe", new Console(0, "Next: run `mirrorctl resume west`.", ""));
+        results.put(RESUME, REJECTION);
+        print("failover west --yes", new Console(0, "", ""));
+        assertThat(violations).hasSize(1);
+    }
+
+    @Test
+    void adviceThatIsNoLongerPrintedMayBeRejected() {
+        results.put(RESUME, REJECTION);
+        print("describe west", new Console(0, "run `mirrorctl resume west`", ""));
+        assertThat(ran).containsExactly(RESUME, "--cluster east describe west");
+        assertThat(violations).isEmpty();
+    }
+}
