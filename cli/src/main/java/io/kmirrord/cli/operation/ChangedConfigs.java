@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the configs of a running mirror's topics that have been raised since a stop of either cluster. It requests configs only for topics
+ * Finds the configs of a running mirror's topics that have changed since a stop of either cluster. It requests configs only for topics
  * that have such a stop. For one thread; blocks.
  *
  * @param standby the mirror's destination
@@ -61,14 +61,18 @@ public record ChangedConfigs(Destination standby, String mirror, Optional<Destin
     /** The earlier stop counts, because the later one can have recorded values that were already raised. */
     private Optional<ChangedConfigsReport> change(
             Topic topic, Map<String, String> now, Map<String, String> synced, long nowMs) {
+        // Without the active cluster's record, a lower value may be the restored one.
+        List<String> sinceStandbys = active.isPresent()
+                ? topic.ofStandby().changed(now, topic.ofActive(), nowMs)
+                : topic.ofStandby().raised(now, nowMs);
         // The standby's record says nothing about a config that the active cluster does not share with it.
-        List<String> shared = topic.ofStandby().raised(now, nowMs).stream()
+        List<String> shared = sinceStandbys.stream()
                 .filter(key -> Objects.equals(now.get(key), synced.get(key)))
                 .toList();
         String address = active.map(Destination::bootstrapServers).orElse("SOURCE_HOST:PORT");
         return Stream.of(
                         Map.entry(topic.ofStandby(), shared),
-                        Map.entry(topic.ofActive(), topic.ofActive().raised(now, nowMs)))
+                        Map.entry(topic.ofActive(), topic.ofActive().changed(now, topic.ofStandby(), nowMs)))
                 .filter(stop -> !stop.getValue().isEmpty())
                 .min(Comparator.comparingLong(stop -> stop.getKey().atMs()))
                 .map(stop -> ChangedConfigsReport.of(topic.onActive(), stop.getKey(), stop.getValue(), now, address));

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configs of a compacted topic that have been raised since a stop, as for the deadline of its failback. Immutable.
+ * The configs of a compacted topic that have changed since a stop, as for the deadline of its failback. Immutable.
  *
  * @param topic its name on the active cluster
  * @param since in UTC, the stop
@@ -51,7 +51,7 @@ public record ChangedConfigsReport(
 
     /** Returns a clause that states the change. */
     public String text() {
-        return (compactionPaused ? "compaction of " + topic + " is paused; " : "") + "raised in " + topic
+        return (compactionPaused ? "compaction of " + topic + " is paused; " : "") + "changed in " + topic
                 + " since the stop at " + since + ": "
                 + configs.stream()
                         .map(one -> one.key() + (one.now() == null ? " (removed)" : "=" + one.now()))

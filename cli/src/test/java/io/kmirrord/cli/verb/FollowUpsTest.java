@@ -108,6 +108,30 @@ final class FollowUpsTest extends FailedOverClusters {
         assertThat(BOTH).allSatisfy(line -> assertThat(describe(line)).doesNotContain("kafka-configs.sh"));
     }
 
+    @Test
+    void aLoweredConfigIsShownToo() {
+        caughtUp(west, "east");
+        Map<String, String> lowered = Map.of("cleanup.policy", "compact", "max.compaction.lag.ms", "60000");
+        east.configs.put("orders", lowered);
+        west.configs.put("orders", lowered);
+        assertThat(BOTH)
+                .allSatisfy(line -> assertThat(describe(line))
+                        .contains("changed in orders", "--add-config max.compaction.lag.ms=3600000`")
+                        .doesNotContain("is paused"));
+    }
+
+    @Test
+    void aRestoredValueIsNotTakenForALoweredOne() {
+        long nowMs = FakeCluster.NOW_MS;
+        CleanerConfigs original = new CleanerConfigs(Map.of(), nowMs - 2);
+        CleanerConfigs extended = new CleanerConfigs(Map.of("delete.retention.ms", "691200000"), nowMs - 1);
+        assertThat(extended.changed(Map.of(), original, nowMs)).isEmpty();
+        assertThat(extended.changed(Map.of("delete.retention.ms", "1"), original, nowMs))
+                .containsExactly("delete.retention.ms");
+        assertThat(new CleanerConfigs(PAUSED, nowMs - 1).changed(ORIGINAL, CleanerConfigs.NONE, nowMs))
+                .isEmpty();
+    }
+
     /** West has recorded the raised values at its own stop, and east still has those from before. */
     @Test
     void afterTheSwitchBackTheyAreRestoredOnTheFormerSource() {

@@ -5,6 +5,7 @@ import io.kmirrord.statemachine.Desired;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * The configs that an operator raises to extend the deadline of a failback, as a topic set them at a stop. The reverse mirror syncs the
@@ -57,8 +58,25 @@ public record CleanerConfigs(Map<String, String> own, long atMs) {
     }
 
     /**
-     * Returns the keys that now delay the cleaner more, in order. A lower value is not reported: after a move back, the other cluster has
-     * recorded the raised ones, and would advise undoing the restore.
+     * Returns the keys whose values have changed, in order. A lower value is left out if it can be the restored one: after a move back, a
+     * stop has recorded the raised values, and would advise undoing the restore.
+     *
+     * @param now the configs that the topic sets
+     * @param other those at the other cluster's stop
+     */
+    public List<String> changed(Map<String, String> now, CleanerConfigs other, long nowMs) {
+        List<String> raised = raised(now, nowMs);
+        boolean recent = atMs > 0 && nowMs - atMs <= REPORTED_MS && !pauses(own);
+        Predicate<String> lowered = key ->
+                value(now, key) < value(own, key) && (other.atMs == 0 || value(now, key) != value(other.own, key));
+        return DEFAULTS.keySet().stream()
+                .filter(key -> raised.contains(key) || (recent && lowered.test(key)))
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * Returns the keys that now delay the cleaner more, in order.
      *
      * @param now the configs that the topic sets
      */
