@@ -46,13 +46,14 @@ public enum RefusalCode {
             "the source reports no leader epoch for a partition",
             "use Kafka 2.1 or later, and give every partition a leader"),
     EPOCH_LIMIT("a leader epoch on the source is too high to mirror", "exclude the topic"),
-    GENERATION_OVERTAKEN("another start of the topic came first", "check `mirrorctl history`, then retry"),
-    WITHDRAWN("a stop withdrew the start while it was served", "check `mirrorctl history` before you start again"),
+    GENERATION_OVERTAKEN("another start of the topic came first", "check `mirrorctl history MIRROR`, then retry"),
+    WITHDRAWN(
+            "a stop withdrew the start while it was served", "check `mirrorctl history MIRROR` before you start again"),
     INTERNAL_TOPIC("the topic is internal", "remove it from `--topics`"),
     COPIED_WHOLE("a compacted topic must be replicated in full", "start it without `--from`"),
     LOCAL_RECORDS(
             "the start would truncate records that clients wrote on the destination",
-            "if the applications use this cluster, leave the topics stopped and run `mirrorctl plan failback`"),
+            "if the applications use this cluster, leave the topics stopped and run `mirrorctl plan failback MIRROR`"),
     UPLOADED_DATA(
             "the records to truncate are in tiered storage",
             "replicate the topic from scratch as in docs/deploy/tiered-storage.md, or exclude it"),

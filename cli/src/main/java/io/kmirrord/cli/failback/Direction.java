@@ -101,7 +101,8 @@ public final class Direction {
                     own,
                     "excluded from mirror " + own.mirror().mirror(),
                     "remove the exclusion with `mirrorctl --cluster " + active.name() + " config "
-                            + own.mirror().mirror() + " --remove-exclude`, or select the other topics with --topics");
+                            + own.mirror().mirror()
+                            + " --remove-exclude PATTERN`, or select the other topics with --topics");
         } else if (onReturned != null && !onReturned.topicId().equals(onActive.topicId())) {
             leaveOut(
                     own,

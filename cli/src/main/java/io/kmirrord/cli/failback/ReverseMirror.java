@@ -318,6 +318,7 @@ public record ReverseMirror(
             Optional<MirrorSnapshot> existing,
             TopicPatterns includes,
             List<String> notes) {
+        String name = existing.map(MirrorSnapshot::mirror).orElseGet(() -> pairs.newName(forward));
         TopicNames back = forward.topicNames().reversed();
         Set<String> own = new HashSet<>();
         pairs.topicsOf(forward, existing).forEach(topic -> own.add(forward.sourceName(topic)));
@@ -364,9 +365,9 @@ public record ReverseMirror(
             notes.add("warning: the reverse mirror may replicate " + unnamed + " of the topics that "
                     + direction.active().name()
                     + " already had as the standby, because their names are not recorded; exclude them by a pattern with `mirrorctl --cluster "
-                    + direction.returned().name() + " config --add-exclude`");
+                    + direction.returned().name() + " config " + name + " --add-exclude PATTERN`");
         }
-        noteLocal(direction, local, notes);
+        noteLocal(direction, name, local, notes);
         return Stream.concat(
                         inherited.stream(),
                         Stream.concat(others.stream(), local.stream()).sorted())
@@ -386,7 +387,8 @@ public record ReverseMirror(
         Map<Boolean, Set<String>> onBoth = foreign.stream()
                 .filter(topic -> own.contains(topic) && Collections.frequency(foreign, topic) == 1)
                 .collect(Collectors.partitioningBy(direction.returned().existing()::containsKey, Collectors.toSet()));
-        noteOnBoth(direction, onBoth.getOrDefault(true, Set.of()), notes);
+        existing.ifPresent(
+                mirror -> noteOnBoth(direction, mirror.mirror(), onBoth.getOrDefault(true, Set.of()), notes));
         return foreign.stream()
                 .filter(topic -> !onBoth.getOrDefault(false, Set.of()).contains(topic))
                 .toList();
@@ -407,35 +409,38 @@ public record ReverseMirror(
                 .collect(Collectors.partitioningBy(reverse.topics()::containsKey));
         noteOnBoth(
                 direction,
+                reverse.mirror(),
                 byOwnership.getOrDefault(true, List.of()).stream()
                         .filter(direction.returned().existing()::containsKey)
                         .toList(),
                 notes);
         noteLocal(
                 direction,
+                reverse.mirror(),
                 byOwnership.getOrDefault(false, List.of()).stream()
                         .filter(topic -> local.contains(reverse.sourceName(topic)))
                         .toList(),
                 notes);
     }
 
-    private static void noteLocal(Direction direction, Collection<String> topics, List<String> notes) {
+    private static void noteLocal(Direction direction, String mirror, Collection<String> topics, List<String> notes) {
         if (!topics.isEmpty()) {
             notes.add("the reverse mirror excludes these topics, which "
                     + direction.active().name() + " already had as the standby: " + Texts.some(topics)
                     + "; to replicate one, run `mirrorctl --cluster "
-                    + direction.returned().name() + " config --remove-exclude` on that mirror");
+                    + direction.returned().name() + " config " + mirror + " --remove-exclude TOPIC`");
         }
     }
 
-    private static void noteOnBoth(Direction direction, Collection<String> topics, List<String> notes) {
+    private static void noteOnBoth(Direction direction, String mirror, Collection<String> topics, List<String> notes) {
         if (!topics.isEmpty()) {
             notes.add(
                     "warning: the reverse mirror excludes these topics, which missed the last reversal and are writable on both clusters: "
                             + Texts.some(topics) + "; only if the records on "
                             + direction.returned().name()
                             + " are not needed, delete the topic on that cluster, run `mirrorctl --cluster "
-                            + direction.returned().name() + " config --remove-exclude`, and start it");
+                            + direction.returned().name() + " config " + mirror
+                            + " --remove-exclude TOPIC`, and start it");
         }
     }
 

@@ -146,7 +146,7 @@ public enum CliError {
     SALVAGE_ELSEWHERE(
             2019,
             "salvage '%s' was not found on this host: it was saved on host %s (node %s) as %s",
-            "run `mirrorctl salvage export` on that host, as a user with read permission for the file"),
+            "run the same command on that host, as a user with read permission for the file"),
     SALVAGE_DAMAGED(2020, "salvage file %s is damaged: %s", "restore the file from a backup of this host"),
     EXPORT_EXISTS(2021, "cannot export: file %s already exists", "specify another directory with --to"),
     NOT_AGREED(

@@ -133,7 +133,7 @@ public enum Risk {
     STOPPED_TOPICS(
             Status.OPEN,
             "these stopped topics block a switchover of the whole mirror",
-            "finish their drill or move, or exclude them with `mirrorctl config MIRROR --add-exclude`"),
+            "finish their drill or move, or exclude them with `mirrorctl config MIRROR --add-exclude TOPIC`"),
     TOO_MANY_TOPICS(
             Status.OPEN,
             "the mirror has too many topics for one switchover",

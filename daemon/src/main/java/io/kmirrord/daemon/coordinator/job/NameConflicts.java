@@ -113,7 +113,7 @@ public final class NameConflicts {
 
     private static String copy(String atSource, String original) {
         return "the source topic '" + atSource + "' is a copy of the destination's topic '" + original
-                + "'; to replicate it back, run `mirrorctl failback`, or start '" + original + "' in a mirror with "
+                + "'; to replicate it back, use `mirrorctl failback`, or start '" + original + "' in a mirror with "
                 + new TopicNames(atSource.substring(0, atSource.length() - original.length()), "").text();
     }
 

@@ -43,7 +43,7 @@ final class PromotionReport {
      * @param obstacles at least one
      * @param timedOut whether the request has timed out
      */
-    static Outcome notDone(List<Obstacle> obstacles, boolean timedOut) {
+    static Outcome notDone(String mirror, List<Obstacle> obstacles, boolean timedOut) {
         List<Obstacle> sorted =
                 obstacles.stream().sorted(Comparator.comparing(Obstacle::kind)).toList();
         List<String> texts = sorted.stream().map(Obstacle::text).toList();
@@ -54,8 +54,8 @@ final class PromotionReport {
         };
         String found = joined(texts, IN_MESSAGE, "; ");
         String message = code != ComparisonCode.LAG
-                ? "partitions that are not replicating cannot catch up: " + found
-                        + ". Run `mirrorctl recover` or `mirrorctl resume` for them first, or omit their topics with --topics"
+                ? "partitions that are not replicating cannot catch up: " + found + ". `mirrorctl describe " + mirror
+                        + "` shows how to recover or resume them; or omit their topics with --topics"
                 : (timedOut ? "timed out: " : "") + found;
         return new Outcome(false, message, -1, 0, lines(sorted).details(code));
     }

@@ -66,12 +66,12 @@ public final class RepeatedCheck {
         long startedMs = calls.nowMs();
         Duration left = Duration.ofMillis(expiresMs - startedMs).minus(MARGIN);
         RecordValue.Outcome outcome = left.compareTo(MARGIN) <= 0
-                ? PromotionReport.notDone(obstacles, true)
+                ? PromotionReport.notDone(calls.mirror(), obstacles, true)
                 : attempt(left.compareTo(SURVEY_LIMIT) < 0 ? left : SURVEY_LIMIT);
         if (outcome == null && hasTimeForAnother(calls.nowMs() - startedMs)) {
             return check.pause();
         }
-        calls.answer(key, outcome == null ? PromotionReport.notDone(obstacles, true) : outcome);
+        calls.answer(key, outcome == null ? PromotionReport.notDone(calls.mirror(), obstacles, true) : outcome);
         return null;
     }
 
@@ -90,7 +90,7 @@ public final class RepeatedCheck {
             if (found.isEmpty()) {
                 return compared.done();
             }
-            return Obstacle.anyLasts(found) ? PromotionReport.notDone(found, false) : null;
+            return Obstacle.anyLasts(found) ? PromotionReport.notDone(calls.mirror(), found, false) : null;
         } catch (RejectedException e) {
             if (FINAL.contains(e.code())) {
                 return e.outcome();

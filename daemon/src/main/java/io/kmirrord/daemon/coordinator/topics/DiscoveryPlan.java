@@ -84,7 +84,7 @@ record DiscoveryPlan(
                 }
             }
         });
-        scope.missing(source).forEach((name, refusal) -> {
+        scope.missing(facts.mirror(), source).forEach((name, refusal) -> {
             if (!facts.own().containsKey(name) && !scope.excludes(name)) {
                 refused.put(name, refusal);
             }
@@ -96,7 +96,8 @@ record DiscoveryPlan(
                     continue;
                 }
                 DestinationAccess.Topic there = destination.get(topic.name());
-                Refusal refusal = TopicCheck.of(topic, facts.elsewhere().get(topic.name()), there);
+                Refusal refusal =
+                        TopicCheck.of(facts.mirror(), topic, facts.elsewhere().get(topic.name()), there);
                 if (refusal != null) {
                     refused.put(topic.name(), refusal);
                 } else if (there != null) {

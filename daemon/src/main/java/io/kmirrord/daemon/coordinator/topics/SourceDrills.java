@@ -52,7 +52,8 @@ public final class SourceDrills {
                                         RefusalCode.IN_ANOTHER_MIRROR,
                                         name,
                                         "is stopped on the source for a drill of its mirror from this cluster")
-                                .advising("run `mirrorctl --cluster SOURCE end-drill` for it"));
+                                .advising(
+                                        "end that drill with the command that `mirrorctl --cluster SOURCE list` prints"));
             }
         });
         return refused;

@@ -79,13 +79,14 @@ record StartPlan(
         List<SourceTopic> start = new ArrayList<>();
         List<SourceTopic> begun = new ArrayList<>();
         List<String> skipped = new ArrayList<>();
-        Map<String, Refusal> refused = new TreeMap<>(scope.missing(source));
+        Map<String, Refusal> refused = new TreeMap<>(scope.missing(facts.mirror(), source));
         for (SourceTopic topic : scope.topics(source)) {
             if (moved.contains(topic.name())) {
                 continue;
             }
             DesiredTopic own = facts.own().get(topic.name());
-            Refusal first = TopicCheck.of(topic, facts.elsewhere().get(topic.name()), destination.get(topic.name()));
+            Refusal first = TopicCheck.of(
+                    facts.mirror(), topic, facts.elsewhere().get(topic.name()), destination.get(topic.name()));
             Refusal refusal = first == null ? unfit.get(topic.name()) : first;
             if (own != null && own.desired().generation() == request.generation()) {
                 begun.add(topic);

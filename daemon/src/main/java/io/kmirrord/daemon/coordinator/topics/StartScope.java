@@ -125,7 +125,7 @@ public final class StartScope {
     }
 
     /** Returns why topics that are named explicitly, or that exist on the source and match, cannot be used. */
-    Map<String, Refusal> missing(SourceTopics source) {
+    Map<String, Refusal> missing(String mirror, SourceTopics source) {
         Map<String, Refusal> missing = new TreeMap<>();
         source.unavailable().forEach((topic, why) -> {
             if (means(topic)) {
@@ -149,7 +149,8 @@ public final class StartScope {
                 missing.put(
                         name,
                         Refusal.topic(RefusalCode.NO_TOPIC, name, "is excluded by " + excludeTexts)
-                                .advising("remove the exclusion with `mirrorctl config --remove-exclude`"));
+                                .advising("remove the exclusion with `mirrorctl config " + mirror
+                                        + " --remove-exclude PATTERN`"));
             } else if (source.copies().containsKey(name)) {
                 missing.put(
                         name,

@@ -31,7 +31,7 @@ final class TopicCheck {
      * @return null if the topic can be mirrored
      */
     static @Nullable Refusal of(
-            SourceTopic topic, @Nullable String elsewhere, DestinationAccess.@Nullable Topic there) {
+            String mirror, SourceTopic topic, @Nullable String elsewhere, DestinationAccess.@Nullable Topic there) {
         String name = topic.name();
         if (elsewhere != null) {
             return Refusal.about(
@@ -46,7 +46,7 @@ final class TopicCheck {
                             "exists on the destination with topic id " + TopicIds.toText(there.id())
                                     + ", but the source topic has id " + TopicIds.toText(topic.id())
                                     + ": they are different topics, and the source topic is not replicated")
-                    .advising(". ", replacement(name));
+                    .advising(". ", replacement(mirror, name));
         }
         Refusal wider = there == null ? null : wider(topic, there);
         if (wider != null) {
@@ -87,9 +87,10 @@ final class TopicCheck {
     }
 
     /** Returns the remedy for another topic of the same name. A deletion alone does not help while a client recreates it. */
-    static String replacement(String topic) {
-        return "If a client auto-created it and it was never written to, run `mirrorctl start` with --topics " + topic
-                + " --replace-empty. If it has records that are not needed, stop its producers and delete it first."
+    static String replacement(String mirror, String topic) {
+        return "If a client auto-created it and it was never written to, run `mirrorctl start " + mirror + " --topics "
+                + topic
+                + " --replace-empty`. If it has records that are not needed, stop its producers and delete it first."
                 + " Otherwise exclude it";
     }
 

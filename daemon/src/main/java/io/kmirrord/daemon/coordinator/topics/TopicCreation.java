@@ -133,7 +133,8 @@ final class TopicCreation {
                     + " remote.log.storage.system.enable=true on all brokers and controllers; enable that, or remove the setting";
         }
         return refusal.code() == ErrorCode.EXISTS
-                ? text + ". Stop '" + request.name() + "' in this mirror. " + TopicCheck.replacement(request.name())
+                ? text + ". Stop '" + request.name() + "' in this mirror. "
+                        + TopicCheck.replacement(request.fence().mirror(), request.name())
                 : text;
     }
 

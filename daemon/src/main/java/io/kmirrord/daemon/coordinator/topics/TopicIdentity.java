@@ -48,7 +48,7 @@ public final class TopicIdentity {
             return lived || stopped ? deleted(name, stopped) : null;
         }
         if (!there.id().equals(own.topicId())) {
-            return replaced(name, stopped);
+            return replaced(facts.mirror(), name, stopped);
         }
         return stopped || topic == null ? null : TopicCheck.wider(topic, there);
     }
@@ -75,15 +75,15 @@ public final class TopicIdentity {
                         .advising("stop it, then start it, both with --topics, to replicate it from scratch");
     }
 
-    private static Refusal replaced(String topic, boolean stopped) {
+    private static Refusal replaced(String mirror, String topic, boolean stopped) {
         return Refusal.topic(
                         RefusalCode.EXISTS_AT_DESTINATION,
                         topic,
                         "was deleted on the destination, and another topic now has its name")
                 .advising(
                         stopped
-                                ? "exclude it, or see what `mirrorctl start` with --topics " + topic
-                                        + " --dry-run reports if its applications use the source"
-                                : "stop it in this mirror with --topics. " + TopicCheck.replacement(topic));
+                                ? "exclude it, or see what `mirrorctl start " + mirror + " --topics " + topic
+                                        + " --dry-run` reports if its applications use the source"
+                                : "stop it in this mirror with --topics. " + TopicCheck.replacement(mirror, topic));
     }
 }

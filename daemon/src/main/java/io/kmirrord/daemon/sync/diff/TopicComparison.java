@@ -88,7 +88,7 @@ public record TopicComparison(
                             name,
                             "topic id " + TopicIds.toText(there.id()),
                             "topic id " + TopicIds.toText(own.id()),
-                            "a different topic with the same name; stop it if it was started. If the destination topic was never written to, run `mirrorctl start` for it with --replace-empty; otherwise, if the records of one of the two are not needed, delete that one and start the topic again"));
+                            "a different topic with the same name; stop it if it was started. If the destination topic was never written to, start it with --replace-empty; otherwise, if the records of one of the two are not needed, delete that one and start the topic again"));
         } else if (there.partitions() != own.partitions()) {
             found.add(differs(
                     name,
