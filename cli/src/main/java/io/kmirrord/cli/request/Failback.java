@@ -27,7 +27,7 @@ public record Failback(
             Parameter.of(
                     Field.PEER,
                     "NAME",
-                    "The other named cluster; default the one with the name of the mirror's source profile."),
+                    "The other named cluster; default the one with the name of the mirror's source profile, or else with its source's id."),
             Parameter.of(
                     Field.SOURCE,
                     "PROFILE",

@@ -27,7 +27,7 @@ public record Switchover(
             Parameter.of(
                     Field.PEER,
                     "NAME",
-                    "The named cluster that is the mirror's source; default the one with the name of its source profile."),
+                    "The named cluster that is the mirror's source; default the one with the name of its source profile, or else with its id."),
             Parameter.of(
                     Field.SOURCE,
                     "PROFILE",

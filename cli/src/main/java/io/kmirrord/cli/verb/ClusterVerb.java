@@ -7,6 +7,7 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.OutputFormat;
 import io.kmirrord.cli.io.VersionProvider;
 import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.report.ClusterReport;
 import io.kmirrord.cli.report.ConfigReport;
 import io.kmirrord.cli.report.DiffReport;
 import io.kmirrord.cli.report.HistoryReport;
@@ -90,6 +91,10 @@ abstract class ClusterVerb implements Callable<Integer> {
     final void print(Object document, Supplier<String> text) {
         var format = format();
         String result = format.isDocument() ? format.document(document) : text.get();
+        // A reader of a document runs its commands on the cluster that it addressed, unless they name another.
+        if (document instanceof ClusterReport other) {
+            result = Commands.on(other.cluster(), result);
+        }
         boolean data = format.isDocument()
                 || document instanceof ConfigReport
                 || document instanceof DiffReport

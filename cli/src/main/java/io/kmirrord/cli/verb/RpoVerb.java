@@ -17,7 +17,7 @@ abstract class RpoVerb extends MirrorVerb {
             names = "--peer",
             paramLabel = "NAME",
             description =
-                    "Named cluster of the mirror's source; default the name of its source profile. With --force, that of its destination.")
+                    "Named cluster of the mirror's source; default the one with the name of its source profile, or else with its id. With --force, that of its destination.")
     Optional<String> peer = Optional.empty();
 
     @Option(

@@ -8,6 +8,7 @@ import io.kmirrord.cli.cluster.LogOffsets;
 import io.kmirrord.cli.fake.FakeCluster.Run;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -15,6 +16,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.testkit.mirror.StateValues;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +25,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** East has taken over the topic orders at offset 100, and west has returned with 12 records that east lacks. */
 final class FailbackCommandTest extends FailedOverClusters {
@@ -139,6 +142,24 @@ final class FailbackCommandTest extends FailedOverClusters {
             assertThat(rejected(ExitCode.REFUSED, "--cluster east failback west --yes" + option))
                     .contains("KM2029", "truncate orders-0: offsets 100 to 111", "--confirm-loss 12");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"table", "json"})
+    void theCommandsInTheResultNameTheReturnedCluster(String format) {
+        west.state.react(record -> {
+            List<StateRecord> records = new ArrayList<>(daemons(record));
+            if (record.value() instanceof DaemonRequest.StartRequest start) {
+                records.add(
+                        records.size() - 1,
+                        Samples.cut("east", "orders", 0, start.generation(), new Cuts(1, 12, 120, List.of())));
+            }
+            return records;
+        });
+        assertThat(run(ExitCode.OK, "--cluster east failback west --confirm-loss 12 --active east --yes -o " + format)
+                        .out()
+                        .replaceAll("\\s+", " "))
+                .contains("`mirrorctl --cluster west salvage list east`");
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.ChangedConfigs;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.MoveCheck;
+import io.kmirrord.cli.operation.Peers;
 import io.kmirrord.cli.plan.CreatePlan;
 import io.kmirrord.cli.plan.FromScratch;
 import io.kmirrord.cli.report.MoveFinding;
@@ -39,6 +40,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The two named clusters of a failback or switchover. For one thread; blocks. */
 public final class ClusterPair implements AutoCloseable {
+    private static final Duration SEARCH = Duration.ofSeconds(10);
+
     private final Invocation call;
     private final Optional<String> peerName;
     private final PairedCluster here;
@@ -50,7 +53,7 @@ public final class ClusterPair implements AutoCloseable {
     /**
      * Does not connect yet.
      *
-     * @param peerName empty: the cluster with the name of the mirror's source profile
+     * @param peerName empty: the cluster with the name of the mirror's source profile, or else with its source's id
      * @throws CliException NO_PEER
      */
     public ClusterPair(Invocation call, Optional<String> peerName) {
@@ -74,7 +77,7 @@ public final class ClusterPair implements AutoCloseable {
      */
     public PairedCluster peer() {
         if (peer == null) {
-            String other = peerName.orElseGet(this::profile);
+            String other = peerName.orElseGet(this::sourceName);
             if (other.equals(here.name())) {
                 throw CliError.NO_PEER.with(call.mirror(), "the other cluster is also named " + other);
             }
@@ -83,14 +86,24 @@ public final class ClusterPair implements AutoCloseable {
         return peer;
     }
 
-    private String profile() {
+    private String sourceName() {
         MirrorSnapshot mirror = here.mirrors().stream()
                 .filter(one -> one.mirror().equals(call.mirror()))
                 .findFirst()
                 .orElseThrow(() -> CliError.NO_PEER.with(call.mirror(), here.name() + " has no such mirror"));
-        return Optional.ofNullable(mirror.definition().config().get(SourceSettings.PROFILE))
-                .orElseThrow(() -> CliError.NO_PEER.with(
-                        call.mirror(), "--peer is missing, and the mirror has no source profile"));
+        Optional<String> profile =
+                Optional.ofNullable(mirror.definition().config().get(SourceSettings.PROFILE));
+        List<String> names = Peers.names(call);
+        // Daemons and errors suggest commands without knowing the operator's name for the source.
+        return profile.filter(names::contains)
+                .or(() -> Optional.ofNullable(mirror.definition().sourceClusterId())
+                        .flatMap(id -> Peers.quietly(
+                                call, names, id, SEARCH, found -> found.name().orElseThrow())))
+                .or(() -> profile)
+                .orElseThrow(
+                        () -> CliError.NO_PEER.with(
+                                call.mirror(),
+                                "--peer is missing, the mirror has no source profile, and no named cluster responds with its source's id"));
     }
 
     public PairedCluster of(Side side) {
@@ -225,7 +238,7 @@ public final class ClusterPair implements AutoCloseable {
         return findings;
     }
 
-    /** Returns a note for each topic of a running mirror whose configs are still raised. A failure to read them must not fail a move. */
+    /** Returns a note for each topic of a running mirror whose configs have changed since a stop. A failure to read them must not fail a move. */
     public List<String> changedConfigs(PairedCluster standby, String mirror, List<String> topics) {
         PairedCluster active = standby.equals(here) ? peer() : here;
         try {

@@ -445,8 +445,8 @@ public final class SwitchoverRun {
                         ? "running clients stay on " + pair.peer().name()
                                 + ": repoint their bootstrap name and restart them"
                         : "these clients of " + pair.peer().name() + " bootstrap again: " + Texts.some(clients));
-        notes.add("to switch back, run `mirrorctl --cluster " + pair.peer().name() + " switchover " + reverse.name()
-                + Commands.topics(patterns.texts()) + "`");
+        notes.add("to switch back once the reverse mirror is healthy, run `mirrorctl --cluster "
+                + pair.peer().name() + " switchover " + reverse.name() + Commands.topics(patterns.texts()) + "`");
         UnaryOperator<ChangeReport> review = started -> new ChangeReport(
                         VERB,
                         call.mirror(),
