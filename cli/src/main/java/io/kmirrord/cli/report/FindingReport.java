@@ -3,6 +3,7 @@ package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.io.Durations;
+import io.kmirrord.cli.plan.PlainFailover;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.assessment.CommandTarget;
 import io.kmirrord.statemachine.assessment.Evidence;
@@ -16,6 +17,7 @@ import io.kmirrord.statemachine.assessment.Rehearsals;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.Plural;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,10 +45,16 @@ record FindingReport(
      *
      * @param partial whether the mirror has topics that the operator did not select
      */
-    record About(String mirror, Evidence evidence, @Nullable String sourceAwaySince, boolean partial) {
+    record About(
+            String mirror,
+            Map<String, String> config,
+            Evidence evidence,
+            @Nullable String sourceAwaySince,
+            boolean partial) {
         static About of(Observation seen, Evidence evidence) {
             return new About(
                     seen.facts().mirror(),
+                    seen.facts().definition().config(),
                     evidence,
                     seen.sourceAwaySince(evidence),
                     !topics(evidence.partitions().stream())
@@ -67,6 +75,15 @@ record FindingReport(
                     false);
         }
 
+        /** Returns the remedy for a lost source. A plain failover would give up the protection of a consistent mirror. */
+        String previewFailover() {
+            CommandTarget target = target(List.of());
+            return PlainFailover.ignoresProtection(config)
+                    ? "to preview a failover, run `mirrorctl plan failover " + mirror + Commands.topics(target.topics())
+                            + " --consistent`"
+                    : FindingCode.SOURCE_UNREACHABLE.remedy(target);
+        }
+
         private static Set<String> topics(Stream<PartitionEvidence> partitions) {
             return partitions.map(PartitionEvidence::topic).collect(Collectors.toSet());
         }
@@ -80,7 +97,9 @@ record FindingReport(
                 finding.count(),
                 finding.scope(),
                 text(finding, mirror),
-                MirrorReports.remedy(finding, mirror.evidence(), mirror.target(finding.scope())));
+                finding.code() == FindingCode.SOURCE_UNREACHABLE
+                        ? mirror.previewFailover()
+                        : MirrorReports.remedy(finding, mirror.evidence(), mirror.target(finding.scope())));
     }
 
     private static String text(Finding finding, About mirror) {

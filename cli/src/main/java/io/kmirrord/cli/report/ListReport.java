@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.statemachine.assessment.Health;
-import io.kmirrord.statemachine.stage.TopicStage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -71,38 +70,24 @@ public record ListReport(
         if (mirrors.isEmpty()) {
             return "no mirrors";
         }
-        var table = new TextTable("MIRROR", "TOPICS", "BEHIND", "SOURCE", "STATES", "PROBLEM", "STAGE");
-        List<String> below = new ArrayList<>();
-        for (Row row : mirrors) {
-            // While there is nothing to do, the output is only a table, whose rows scripts iterate.
-            boolean inColumn = row.stages().size() == 1 && row.stages().get(0).step() == TopicStage.Step.CHECK;
-            String stage = inColumn
-                    ? row.stages().get(0).text()
-                    : row.stages().stream()
-                            .map(one -> StageText.name(one.stage()))
-                            .distinct()
-                            .collect(Collectors.joining(", "));
-            table.row(
-                    row.mirror(),
-                    row.topics(),
-                    Durations.behind(row.lagMs()),
-                    row.source(),
-                    states(row),
-                    row.problem(),
-                    stage);
-            if (!inColumn) {
-                below.addAll(stages(row));
-            }
-        }
-        return table + below.stream().map(line -> System.lineSeparator() + line).collect(Collectors.joining());
+        var table = new TextTable("MIRROR", "TOPICS", "BEHIND", "SOURCE", "STATES", "PROBLEM");
+        mirrors.forEach(row -> table.row(
+                row.mirror(), row.topics(), Durations.behind(row.lagMs()), row.source(), states(row), row.problem()));
+        return table.toString();
     }
 
-    private static List<String> stages(Row row) {
-        List<String> lines = new ArrayList<>(row.stages().isEmpty() ? List.of() : List.of(""));
-        row.stages()
-                .forEach(stage -> lines.add("Stage of mirror " + row.mirror() + StageText.topics(stage, row.stages())
-                        + ": " + stage.text() + "."));
-        row.stages().stream().map(StageReport::next).distinct().forEach(step -> lines.add("Next: " + step + "."));
+    /**
+     * Returns the lines with each mirror's stages and next steps. They are not part of {@link #print}, because scripts take every line below
+     * the header for a mirror, and the rest of a row for its problem.
+     */
+    public List<String> stages() {
+        List<String> lines = new ArrayList<>();
+        for (Row row : mirrors) {
+            row.stages()
+                    .forEach(stage -> lines.add("Stage of mirror " + row.mirror()
+                            + StageText.topics(stage, row.stages()) + ": " + stage.text() + "."));
+            row.stages().stream().map(StageReport::next).distinct().forEach(step -> lines.add("Next: " + step + "."));
+        }
         return lines;
     }
 

@@ -129,23 +129,7 @@ public record MirrorReport(
 
     /** Returns a copy with the stages of its topics, and what remains to be done after them. */
     public MirrorReport withStages(Directions directions, FollowUps open) {
-        return new MirrorReport(
-                mirror,
-                revision,
-                config,
-                includes,
-                excludes,
-                sourceClusterId,
-                lagMs,
-                sourceAwaySince,
-                topics,
-                notSynced,
-                notSyncedCounts,
-                new StageText(this, directions).stages(),
-                open,
-                evidence,
-                assessment,
-                partial);
+        return copy(topics, notSynced, notSyncedCounts, new StageText(this, directions).stages(), open, evidence);
     }
 
     /** Returns the topics of which every partition replicates, and has had all of the source's records within the last 15 s. */
@@ -160,7 +144,7 @@ public record MirrorReport(
     }
 
     FindingReport.About about() {
-        return new FindingReport.About(mirror, evidence, sourceAwaySince, partial);
+        return new FindingReport.About(mirror, config, evidence, sourceAwaySince, partial);
     }
 
     @JsonProperty
@@ -224,6 +208,16 @@ public record MirrorReport(
     }
 
     private MirrorReport with(List<TopicReport> some, List<Skipped> skipped, Evidence about) {
+        return copy(some, skipped, Map.of(), stages, followUps, about);
+    }
+
+    private MirrorReport copy(
+            List<TopicReport> some,
+            List<Skipped> skipped,
+            Map<String, Integer> counts,
+            List<StageReport> staged,
+            FollowUps open,
+            Evidence about) {
         return new MirrorReport(
                 mirror,
                 revision,
@@ -235,9 +229,9 @@ public record MirrorReport(
                 sourceAwaySince,
                 some,
                 skipped,
-                Map.of(),
-                stages,
-                followUps,
+                counts,
+                staged,
+                open,
                 about,
                 about.equals(evidence) ? assessment : Assessment.of(about, 0),
                 partial || about.partitions().size() < evidence.partitions().size());

@@ -90,7 +90,7 @@ final class MirrorText {
     private Set<String> next(List<Cause> causes) {
         Set<String> steps = new LinkedHashSet<>(steps(step -> step == TopicStage.Step.END_DRILL));
         if (Verdict.isSourceDown(mirror)) {
-            steps.add(FindingCode.SOURCE_UNREACHABLE.remedy(mirror.about().target(List.of())));
+            steps.add(mirror.about().previewFailover());
         } else if (!all
                 && causes.stream()
                         .anyMatch(cause -> steps.isEmpty() || cause.main().rule() != MoveRule.DRILL)) {

@@ -3,7 +3,6 @@ package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.facts.Directions;
 import io.kmirrord.cli.io.Durations;
-import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.Health;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.NameList;
@@ -144,8 +143,7 @@ record StageText(MirrorReport mirror, Directions directions) {
                 (Verdict.isSourceDown(mirror) ? "before a failover" : "when the drill is over") + ", run " + program
                         + "end-drill " + name + selection(same, topic -> topic.ending() == MirroredTopic.Ending.DRILL)
                         + "`";
-            case FAIL_OVER ->
-                FindingCode.SOURCE_UNREACHABLE.remedy(mirror.about().target(List.of()));
+            case FAIL_OVER -> mirror.about().previewFailover();
             case FAIL_BACK ->
                 "to make " + from + " the standby" + (stage.confirmed() ? "" : " when it is back") + ", "
                         + failback(stage, same);

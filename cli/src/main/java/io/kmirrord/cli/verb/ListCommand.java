@@ -5,6 +5,7 @@ import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.StateTopicErrors;
+import io.kmirrord.cli.report.ListReport;
 import io.kmirrord.cli.request.LazyState;
 import io.kmirrord.cli.request.ListMirrors;
 import java.util.Optional;
@@ -34,7 +35,11 @@ final class ListCommand extends RequestVerb<ListMirrors> {
 
     @Override
     int run(ListMirrors request, LazyState state) {
-        print(request.run(invocation(), state, consent()));
+        ListReport report = request.run(invocation(), state, consent());
+        print(report);
+        if (!format().isDocument()) {
+            report.stages().forEach(this::note);
+        }
         noteWarnings(state);
         return ExitCode.OK;
     }

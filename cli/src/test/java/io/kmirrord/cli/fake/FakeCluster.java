@@ -97,6 +97,7 @@ public final class FakeCluster {
     private boolean stateTopicMissing;
     private final Map<Object, FakeCluster> others = new HashMap<>();
     private @Nullable StateTopicConfig opened;
+    private int openings;
 
     /** Makes subsequent attempts to open the destination fail with the given exception. */
     public void failOpening(Supplier<RuntimeException> failure) {
@@ -139,6 +140,11 @@ public final class FakeCluster {
     /** Returns the settings of the last connection. */
     public StateTopicConfig opened() {
         return Objects.requireNonNull(opened);
+    }
+
+    /** Returns how often the state topic was opened. */
+    public int openings() {
+        return openings;
     }
 
     /** Output of a command line. */
@@ -191,9 +197,6 @@ public final class FakeCluster {
             }
             createAsked |= create;
             stateTopicMissing &= !create;
-            if (stateTopicMissing) {
-                throw CliError.STATE_TOPIC_MISSING.with(config.stateTopic());
-            }
             if (!state.unreadable().isEmpty()) {
                 throw CliError.UNREACHABLE.with("partitions " + state.unreadable() + " have no leader");
             }
@@ -205,8 +208,12 @@ public final class FakeCluster {
             if (others.containsValue(at(config))) {
                 return at(config).new Opener().openReadable(config, clock);
             }
+            if (stateTopicMissing) {
+                throw CliError.STATE_TOPIC_MISSING.with(config.stateTopic());
+            }
             reach();
             opened = config;
+            openings++;
             return new Destination(state, state, new FakeProgress(progress, earlier), new Topics(), config, clock);
         }
 

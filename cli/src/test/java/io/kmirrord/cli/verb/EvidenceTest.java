@@ -128,7 +128,7 @@ final class EvidenceTest {
     void aMirrorWithCurrentEvidenceIsHealthy() throws IOException {
         assertThat(headline()).startsWith("mirror west is healthy");
         assertThat(json("list").at("/mirrors/0/health").asText()).isEqualTo("HEALTHY");
-        assertThat(out("list").strip()).containsPattern("MIRRORING 3 +mirroring;");
+        assertThat(out("list").strip()).endsWith("MIRRORING 3");
         assertThat(out("lag west")).contains("caught up").doesNotContain("may be higher");
     }
 

@@ -46,7 +46,7 @@ final class StagesTest {
         FakeCluster.Run run = cluster.runIn(
                 NAMED, ((cluster.equals(east) ? "--cluster east " : "--cluster west ") + line).split(" ", -1));
         assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
-        return run.out();
+        return run.out() + run.err();
     }
 
     private void defineReverse(Map<String, String> settings) {
@@ -100,12 +100,49 @@ final class StagesTest {
     }
 
     @Test
-    void aMirroringListIsOnlyATable() {
-        assertThat(out(east, "list").lines())
-                .hasSize(2)
-                .last()
-                .asString()
-                .endsWith("mirroring; active: west since 2026-12-01T11:00:00Z; standby: east");
+    void scriptsReadOnlyTheTableOfAList() {
+        assertThat(out(east, "list"))
+                .contains("mirroring; active: west since 2026-12-01T11:00:00Z; standby: east.", "Next: to confirm");
+        assertThat(east.runIn(NAMED, "--cluster", "east", "list").out())
+                .matches("MIRROR .* PROBLEM\\Rwest .* MIRRORING \\d+\\R");
+        stop(east, "west", "failover", 5);
+        assertThat(east.runIn(NAMED, "--cluster", "east", "list").out())
+                .matches("MIRROR .* PROBLEM\\Rwest .* STOPPED \\d+\\R");
+        assertThat(east.runIn(NAMED, "--cluster", "east", "list", "-o", "json").err())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"list", "describe west", "describe west -o json", "explain orders"})
+    void aConsistentMirrorIsNotLedToAPlainFailover(String query) {
+        Scene disaster = new Scene(true);
+        disaster.killSource();
+        FakeCluster.Run run = disaster.run(query);
+        assertThat(run.out() + run.err())
+                .containsPattern("plan failover west[^`]* --consistent`")
+                .doesNotContainPattern("plan failover west( --topics orders)?`");
+    }
+
+    @Test
+    void aPromotionOfAConsistentMirrorWithoutItsSourceLeadsToAConsistentFailover() {
+        Scene disaster = new Scene(true);
+        disaster.killSource();
+        assertThat(disaster.run("promote west --yes").err()).contains("failover west --consistent`");
+    }
+
+    @Test
+    void describeOpensTheSourceOnce() {
+        stop(east, "west", "failover", 5);
+        reverse("orders", "payments");
+        assertThat(out(east, "describe west")).contains("failed back");
+        assertThat(west.openings()).isOne();
+    }
+
+    @Test
+    void aSourceWhoseStateIsPartlyUnreadableConfirmsNothing() {
+        stop(east, "west", "failover", 5);
+        west.state.unreadable(3);
+        assertThat(out(east, "describe west")).contains("standby: none (last known; west has not confirmed it)");
     }
 
     @ParameterizedTest
@@ -117,7 +154,8 @@ final class StagesTest {
         disaster.diverge();
 
         for (String query : List.of("list", "describe west")) {
-            assertThat(disaster.run(query).out().replaceAll("\\s+", " "))
+            FakeCluster.Run run = disaster.run(query);
+            assertThat((run.out() + run.err()).replaceAll("\\s+", " "))
                     .contains(
                             "failed over; active: east since 2026-12-01T12:00:00Z; standby: none (last known; west has not confirmed it)",
                             "Next: to make west the standby when it is back, run `mirrorctl --cluster east plan failback west`.")
@@ -171,6 +209,19 @@ final class StagesTest {
         defineReverse(Map.of("source.profile", "dr"));
 
         assertThat(out(east, "describe west")).contains("`mirrorctl --cluster west plan switchover east --peer east`");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"source.profile=dr", "source.bootstrap.servers=e:9092"})
+    void aCommandWithoutThePeerFindsTheSourceByItsId(String source) {
+        stop(east, "west", "failover", 5);
+        reverse("orders", "payments");
+        String[] setting = source.split("=", 2);
+        west.state.seed(new StateRecord(
+                new RecordKey.Mirror("east", 2, "op-1"),
+                new RecordValue.Mirror(
+                        Map.of(setting[0], setting[1]), List.of(".*"), List.of(), "east-id", 2, false, 1)));
+        assertThat(out(west, "plan failback east")).isEqualTo(out(west, "plan failback east --peer east"));
     }
 
     @Test

@@ -2,6 +2,7 @@
 package io.kmirrord.cli.operation.failover;
 
 import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.Change;
@@ -16,6 +17,7 @@ import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.plan.DesiredStatePlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.MoveTarget;
+import io.kmirrord.cli.plan.PlainFailover;
 import io.kmirrord.cli.plan.PromotePlan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.Texts;
@@ -177,12 +179,18 @@ public final class PromoteRun {
                 ? CliError.LAGGING.withRemedy(
                         beforeRetry(check)
                                 + ". To accept the loss of unreplicated records instead, run `mirrorctl failover "
-                                + call.mirror() + Commands.TOPICS + "`",
+                                + call.mirror() + Commands.TOPICS
+                                + (isConsistent(destination) ? " --consistent`" : "`"),
                         call.mirror(),
                         check.withUncompared(MoveCheck.obstacles(outcome), ObstacleLines.of(outcome)))
                 : CliError.REFUSED_BY_DAEMON.with(VERB, call.mirror(), outcome.message(), "");
         throw carried.rejected(
                 destination, failure.withReason(Rejection.of(outcome.details()).code()), outcome.message());
+    }
+
+    private boolean isConsistent(Destination destination) {
+        return destination.read(view -> PlainFailover.ignoresProtection(
+                MirrorSnapshot.definition(view, call.mirror()).config()));
     }
 
     private static String beforeRetry(MoveCheck check) {

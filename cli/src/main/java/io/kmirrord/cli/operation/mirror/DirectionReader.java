@@ -7,6 +7,7 @@ import io.kmirrord.cli.facts.Directions;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.Endpoint;
+import io.kmirrord.cli.operation.FailedException;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.Peers;
 import io.kmirrord.cli.report.MirrorReport;
@@ -14,20 +15,34 @@ import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.stage.MirroredTopic;
 import io.kmirrord.statemachine.stage.MirroredTopics;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
-/** Reads the directions of mirrors from their cluster, and from each source that is a named cluster. For one thread; blocks. */
-final class DirectionReader {
+/**
+ * Reads the directions of mirrors from their cluster, and from each source that is a named cluster. It keeps the sources open for further
+ * reads. For one thread; blocks.
+ */
+final class DirectionReader implements AutoCloseable {
     private static final Duration SOURCE_RESPONSE = Duration.ofSeconds(3);
 
     private final Invocation call;
     private final Destination destination;
-    private final Map<Search, Optional<Directions.Source>> sources = new HashMap<>();
+    /** By cluster id. */
+    private final Map<String, Directions.Source> sources = new HashMap<>();
 
-    private record Search(String clusterId, List<String> names) {}
+    /** By cluster id, the names that were tried, so that several mirrors of a lost source wait for it once. */
+    private final Map<String, Set<String>> tried = new HashMap<>();
+
+    /** By name. Guarded by {@code this}, as is {@link #closed}, because an opening can outlast the wait for it. */
+    private final Map<String, Destination> opened = new HashMap<>();
+
+    private boolean closed;
 
     DirectionReader(Invocation call, Destination destination) {
         this.call = call;
@@ -40,7 +55,7 @@ final class DirectionReader {
         // An outage must not delay the report on which the operator decides to fail over.
         Optional<Directions.Source> source = sourceId == null || own.isEmpty() || mirror.sourceAwaySince() != null
                 ? Optional.empty()
-                : sources.computeIfAbsent(new Search(sourceId, candidates(mirror, own)), this::read);
+                : source(sourceId, candidates(mirror, own));
         return new Directions(call.cluster().name(), own, source);
     }
 
@@ -72,24 +87,50 @@ final class DirectionReader {
         return names;
     }
 
-    private Optional<Directions.Source> read(Search search) {
-        return Peers.quietly(
-                call,
-                search.names(),
-                search.clusterId(),
-                SOURCE_RESPONSE,
-                source -> new Directions.Source(source.name().orElseThrow(), opposite(source)));
+    private Optional<Directions.Source> source(String clusterId, List<String> candidates) {
+        if (!sources.containsKey(clusterId)) {
+            List<String> names = new ArrayList<>(candidates);
+            names.removeIf(name ->
+                    !tried.computeIfAbsent(clusterId, id -> new HashSet<>()).add(name));
+            Peers.quietly(call, names, clusterId, SOURCE_RESPONSE, this::read)
+                    .ifPresent(found -> sources.put(clusterId, found));
+        }
+        return Optional.ofNullable(sources.get(clusterId));
     }
 
-    private List<MirroredTopic> opposite(Endpoint source) {
-        String ownId = destination.clusterId();
-        try (Destination state = call.destinations().open(source.config(), false, call.clock())) {
-            return state.read(view -> MirroredTopics.from(view, ownId));
+    /** Runs on another thread. */
+    private Directions.Source read(Endpoint source) {
+        String name = source.name().orElseThrow();
+        Destination state;
+        try {
+            // The other way to open it would wait for partitions without a leader.
+            state = call.destinations().openReadable(source.config(), call.clock());
         } catch (CliException e) {
             if (e.error() != CliError.STATE_TOPIC_MISSING) {
                 throw e;
             }
-            return List.of();
+            return new Directions.Source(name, List.of());
         }
+        if (!state.unreadable().isEmpty() || !keep(name, state)) {
+            state.close();
+            throw new FailedException("the state topic of " + name + " was not read completely");
+        }
+        String ownId = destination.clusterId();
+        return new Directions.Source(name, state.read(view -> MirroredTopics.from(view, ownId)));
+    }
+
+    private synchronized boolean keep(String name, Destination state) {
+        return !closed && opened.putIfAbsent(name, state) == null;
+    }
+
+    /** Returns the state topic of a source that has mirrors. It is valid until this reader is closed. */
+    synchronized Destination stateOf(Directions.Source source) {
+        return Objects.requireNonNull(opened.get(source.name()));
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        opened.values().forEach(Destination::close);
     }
 }

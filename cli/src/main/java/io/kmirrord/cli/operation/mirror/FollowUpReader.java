@@ -15,7 +15,6 @@ import io.kmirrord.cli.report.LostRecordsReport;
 import io.kmirrord.cli.report.MirrorReport;
 import io.kmirrord.statemachine.stage.MirroredTopic;
 import io.kmirrord.statemachine.view.StateView;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,16 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the {@link FollowUps} of mirrors, also from a source that has a reverse mirror and has just responded. For one thread; blocks. */
-final class FollowUpReader implements AutoCloseable {
-    private final Invocation call;
-    private final Destination destination;
-    private final Map<String, Destination> sources = new HashMap<>();
-
-    FollowUpReader(Invocation call, Destination destination) {
-        this.call = call;
-        this.destination = destination;
-    }
-
+record FollowUpReader(Invocation call, Destination destination, DirectionReader sources) {
     FollowUps of(MirrorReport mirror, Directions directions, Predicate<String> wanted) {
         Optional<Directions.Source> source = directions.source();
         List<LostRecordsReport> own = destination.read(view -> new UnreplayedSalvages(view, mirror.mirror())
@@ -57,7 +47,7 @@ final class FollowUpReader implements AutoCloseable {
         if (!reverse.isEmpty()) {
             String name = source.orElseThrow().name();
             try {
-                return new FollowUps(own, List.of()).and(withSource(mirror, wanted, name, reverse));
+                return new FollowUps(own, List.of()).and(withSource(mirror, wanted, source.orElseThrow(), reverse));
             } catch (CliException e) {
                 call.note("warning: the salvages and configs of " + name + " were not checked: " + e.detail());
             }
@@ -67,9 +57,8 @@ final class FollowUpReader implements AutoCloseable {
     }
 
     private FollowUps withSource(
-            MirrorReport mirror, Predicate<String> wanted, String name, Map<String, Set<String>> reverse) {
-        Destination source =
-                sources.computeIfAbsent(name, key -> call.open(call.cluster().peer(name), false));
+            MirrorReport mirror, Predicate<String> wanted, Directions.Source peer, Map<String, Set<String>> reverse) {
+        Destination source = sources.stateOf(peer);
         FollowUps all = new FollowUps(
                 List.of(),
                 changed(new ChangedConfigs(destination, mirror.mirror(), Optional.of(source)), wanted, () -> mirror));
@@ -77,7 +66,10 @@ final class FollowUpReader implements AutoCloseable {
             Predicate<String> topics = one.getValue()::contains;
             all = all.and(new FollowUps(
                     source.readToEnd(view -> new UnreplayedSalvages(view, one.getKey())
-                            .reportsOf(topics, Optional.of(name), call.cluster().name())),
+                            .reportsOf(
+                                    topics,
+                                    Optional.of(peer.name()),
+                                    call.cluster().name())),
                     changed(
                             new ChangedConfigs(source, one.getKey(), Optional.of(destination)),
                             topics,
@@ -101,10 +93,5 @@ final class FollowUpReader implements AutoCloseable {
                 .filter(topic -> caughtUp.contains(topic.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
-    }
-
-    @Override
-    public void close() {
-        sources.values().forEach(Destination::close);
     }
 }

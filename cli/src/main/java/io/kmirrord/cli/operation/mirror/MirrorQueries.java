@@ -35,9 +35,9 @@ public record MirrorQueries(Invocation call) {
     public DescribeReport describe(
             Destination destination, Optional<String> mirror, TopicPatterns patterns, boolean onlyFailed) {
         Heartbeats heartbeats = call.heartbeats(destination);
-        DirectionReader reader = new DirectionReader(call, destination);
         List<MirrorReport> mirrors = new ArrayList<>();
-        try (FollowUpReader followUps = new FollowUpReader(call, destination)) {
+        try (DirectionReader reader = new DirectionReader(call, destination)) {
+            FollowUpReader followUps = new FollowUpReader(call, destination, reader);
             for (MirrorReport one : Snapshot.of(destination, mirror, patterns, heartbeats)) {
                 Directions directions = reader.of(one);
                 MirrorReport staged =
@@ -49,10 +49,11 @@ public record MirrorQueries(Invocation call) {
     }
 
     private List<MirrorReport> withStages(Destination destination, List<MirrorReport> mirrors) {
-        DirectionReader directions = new DirectionReader(call, destination);
-        return mirrors.stream()
-                .map(mirror -> mirror.withStages(directions.of(mirror), FollowUps.NONE))
-                .toList();
+        try (DirectionReader directions = new DirectionReader(call, destination)) {
+            return mirrors.stream()
+                    .map(mirror -> mirror.withStages(directions.of(mirror), FollowUps.NONE))
+                    .toList();
+        }
     }
 
     public LagReport lag(Destination destination, TopicPatterns patterns) {
