@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code describe} names what a failover has left behind, on either cluster. */
 final class FollowUpsTest extends FailedOverClusters {
@@ -62,8 +64,14 @@ final class FollowUpsTest extends FailedOverClusters {
         return (run.out() + run.err()).replaceAll("\\s+", " ");
     }
 
-    @Test
-    void anUnreplayedSalvageIsShownOnBothClusters() {
+    @ParameterizedTest
+    @ValueSource(strings = {"east", "dr"})
+    void anUnreplayedSalvageIsShownOnBothClusters(String profile) {
+        List<String> patterns = List.of("payments.*");
+        west.state.seed(new StateRecord(
+                new RecordKey.Mirror("east", 10, "op-0"),
+                new RecordValue.Mirror(
+                        Map.of("source.profile", profile), patterns, List.of(), patterns, "east-id", 1, false, 1, 0)));
         west.state.seed(new StateRecord(
                 new RecordKey.Salvage("east", "orders-0/17-7-1"),
                 new RecordValue.Salvage(

@@ -10,6 +10,7 @@ import io.kmirrord.cli.operation.Endpoint;
 import io.kmirrord.cli.operation.FailedException;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.Peers;
+import io.kmirrord.cli.replay.UnreplayedSalvages;
 import io.kmirrord.cli.report.MirrorReport;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.stage.MirroredTopic;
@@ -77,14 +78,21 @@ final class DirectionReader implements AutoCloseable {
                 .toList();
     }
 
-    /** Only stopped topics depend on the source so much that it is worth contacting clusters which may be unrelated. */
+    /** Only stopped topics and the replay of salvages depend on the source so much that it is worth contacting clusters which may be unrelated. */
     private List<String> candidates(MirrorReport mirror, List<MirroredTopic> own) {
         List<String> names = Peers.names(call);
         String profile = SourceSettings.name(mirror.config());
-        if (own.stream().allMatch(MirroredTopic::isFollowing)) {
+        if (own.stream().allMatch(MirroredTopic::isFollowing) && !hasUnreplayed(mirror)) {
             return names.contains(profile) ? List.of(profile) : List.of();
         }
         return names;
+    }
+
+    private boolean hasUnreplayed(MirrorReport mirror) {
+        return !destination
+                .read(view -> new UnreplayedSalvages(view, mirror.mirror())
+                        .reportsOf(topic -> true, call.cluster().name(), Optional.empty()))
+                .isEmpty();
     }
 
     private Optional<Directions.Source> source(String clusterId, List<String> candidates) {
