@@ -4,6 +4,7 @@ package io.kmirrord.statemachine.assessment;
 import static io.kmirrord.statemachine.assessment.Samples.NOW_MS;
 import static io.kmirrord.statemachine.assessment.Samples.caughtUp;
 import static io.kmirrord.statemachine.assessment.Samples.evidence;
+import static io.kmirrord.statemachine.assessment.Samples.failed;
 import static io.kmirrord.statemachine.assessment.Samples.mirroring;
 import static io.kmirrord.statemachine.assessment.Samples.partition;
 import static io.kmirrord.statemachine.assessment.Samples.recorded;
@@ -12,12 +13,9 @@ import static io.kmirrord.statemachine.assessment.Samples.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.Memory;
-import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.PartitionEvidence.Local;
 import io.kmirrord.statemachine.assessment.SourceEnd.Basis;
-import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -49,11 +47,6 @@ final class AssessmentTest {
         PartitionEvidence stopped = new PartitionEvidence(
                 "gone", 0, Desired.STOPPED, recorded(StateName.STOPPED), SourceEnd.UNKNOWN, deleted, -1, false);
         assertFinds(Samples.evidence(caughtUp(), stopped), Health.HEALTHY);
-    }
-
-    private static PartitionEvidence failed(FailureCode code) {
-        Recorded failed = recorded(StateName.FAILED, Memory.beginning(null), null, new Failure(code, "detail"));
-        return partition(Desired.MIRRORING, failed, CONFIRMED, 100);
     }
 
     private static Map<String, RecordValue.SyncReport> skipped(String subject, String kind, String reason, int count) {

@@ -6,12 +6,17 @@ import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.Failure;
+import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Evidence of a mirror without problems, for tests that change one part of it. */
@@ -59,5 +64,33 @@ final class Samples {
 
     static Evidence reported(PartitionEvidence partition, Map<String, RecordValue.SyncReport> reports) {
         return new Evidence(List.of(partition), reports, COORDINATED, List.of(), NOT_LISTED);
+    }
+
+    /** Returns a report that names all of its items. */
+    static RecordValue.SyncReport report(Skipped... items) {
+        Map<String, Integer> counts = new HashMap<>();
+        Stream.of(items).forEach(item -> counts.merge(item.reason(), 1, Integer::sum));
+        return new RecordValue.SyncReport(List.of(items), counts, NOW_MS);
+    }
+
+    static Skipped skippedTopic(String name, RefusalCode reason) {
+        return new Skipped("topic", name, reason.name(), "text");
+    }
+
+    static Evidence discovered(PartitionEvidence partition, Skipped... items) {
+        return reported(partition, Map.of(Coordinated.DISCOVERY, report(items)));
+    }
+
+    static PartitionEvidence failed(FailureCode code) {
+        Recorded failed = recorded(StateName.FAILED, Memory.beginning(null), null, new Failure(code, "detail"));
+        return partition(Desired.MIRRORING, failed, source(100, SourceEnd.Basis.CONFIRMED), 100);
+    }
+
+    static PartitionEvidence stopped() {
+        return partition(Desired.STOPPED, recorded(StateName.STOPPED), SourceEnd.UNKNOWN, 100);
+    }
+
+    static PartitionEvidence named(String topic, PartitionEvidence like) {
+        return new PartitionEvidence(topic, 0, like.desired(), like.recorded(), like.source(), like.local(), 0, false);
     }
 }
