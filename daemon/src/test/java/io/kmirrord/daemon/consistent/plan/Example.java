@@ -16,10 +16,18 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a small journal and its logs step by step. It starts with two empty rounds and three empty partitions. */
@@ -28,6 +36,10 @@ final class Example {
     static final int B = 1;
     static final int REPARTITION = 2;
     static final long WINDOW_MS = 10_000;
+    static final long ROUND_MS = 1_000;
+    static final List<Topic> TOPICS = Stream.of("a", "b", "app-repartition")
+            .map(name -> new Topic(name, new UUID(0, name.hashCode()), 1, 1))
+            .toList();
 
     /** By partition, the destination's end if it lags. */
     final Map<Integer, Long> lagging = new HashMap<>();
@@ -43,10 +55,18 @@ final class Example {
     /** Whether the group commits its offsets in transactions. */
     boolean transactional = true;
 
+    Predicate<String> groups = group -> true;
     Deletion deletion = Deletion.UNREPLICATED;
     Ordering ordering = Ordering.NONE;
 
-    private final List<Round> rounds = new ArrayList<>();
+    /** By partition, the topics whose end offsets the next rounds lack. */
+    final Map<Integer, Round.Absence> absent = new HashMap<>();
+
+    /** By partition and offset. The leader epoch of each batch is its offset. */
+    final List<NavigableMap<Long, RecordBatch>> batches = List.of(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+
+    final List<Round> rounds = new ArrayList<>();
+
     private final Long[] ends = {0L, 0L, 0L};
     private final List<List<Tail.Committed>> committed =
             List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
@@ -72,6 +92,7 @@ final class Example {
         private final long atMs;
         private final Map<Integer, Long> records = new TreeMap<>();
         private final List<Offset> offsets = new ArrayList<>();
+        private final List<String> outside = new ArrayList<>();
         private long markerMs;
 
         private Pending(int producer, boolean ownEpoch, long atMs) {
@@ -84,12 +105,31 @@ final class Example {
         }
 
         Pending write(int... partitions) {
-            Arrays.stream(partitions).forEach(partition -> records.put(partition, ends[partition]++));
+            for (int partition : partitions) {
+                long offset = ends[partition]++;
+                records.put(partition, offset);
+                store(
+                        partition,
+                        MemoryRecords.withTransactionalRecords(
+                                offset,
+                                Compression.NONE,
+                                producer,
+                                epoch,
+                                0,
+                                (int) offset,
+                                new SimpleRecord(atMs, new byte[0])));
+            }
             return this;
         }
 
         Pending consume(int partition, long offset) {
             offsets.add(new Offset("g", partition, offset, ""));
+            return this;
+        }
+
+        /** Also writes to and consumes a topic that the mirror does not replicate. */
+        Pending use(String topic) {
+            outside.add(topic);
             return this;
         }
 
@@ -109,15 +149,23 @@ final class Example {
                     atMs,
                     List.copyOf(records.keySet()),
                     offsetLogs,
-                    List.of()));
+                    outside));
             return this;
         }
 
-        /** The leader epoch of each batch is its offset. */
         Pending marker(int partition) {
             Long first = records.remove(partition);
             if (first != null) {
                 long marker = ends[partition]++;
+                store(
+                        partition,
+                        MemoryRecords.withEndTransactionMarker(
+                                marker,
+                                markerMs,
+                                (int) marker,
+                                producer,
+                                epoch,
+                                new EndTransactionMarker(ControlRecordType.COMMIT, 0)));
                 committed
                         .get(partition)
                         .add(new Tail.Committed(producer, epoch, markerMs, first, first, marker, (int) marker - 1));
@@ -128,7 +176,7 @@ final class Example {
         Pending markers() {
             List.copyOf(records.keySet()).forEach(this::marker);
             if (!offsets.isEmpty()) {
-                commits.add(new Commit(0, producer, epoch, markerMs, offsets, List.of()));
+                commits.add(new Commit(0, producer, epoch, markerMs, offsets, outside));
             }
             return this;
         }
@@ -152,8 +200,27 @@ final class Example {
 
     /** Appends a record outside of a transaction, and returns its offset. */
     long append(int partition) {
-        plain.get(partition).add(ends[partition]);
+        long offset = ends[partition];
+        plain.get(partition).add(offset);
+        store(
+                partition,
+                MemoryRecords.withRecords(
+                        offset, Compression.NONE, (int) offset, new SimpleRecord(nowMs(), new byte[0])));
         return ends[partition]++;
+    }
+
+    private void store(int partition, MemoryRecords records) {
+        records.batches().forEach(batch -> batches.get(partition).put(batch.baseOffset(), batch));
+    }
+
+    /** Returns the time of the next round. */
+    long nowMs() {
+        return rounds.size() * ROUND_MS;
+    }
+
+    /** Returns the destination's end offset. */
+    long end(int partition) {
+        return lagging.getOrDefault(partition, ends[partition]);
     }
 
     void commitPlain(int partition, long offset) {
@@ -168,11 +235,14 @@ final class Example {
 
     /** Ends a round, with a base if the source's log starts are given. */
     void round(@Nullable List<Long> starts) {
-        List<Topic> topics = Stream.of("a", "b", "app-repartition")
-                .map(name -> new Topic(name, new UUID(0, name.hashCode()), 1, 1))
-                .toList();
-        Base base = starts != null ? new Base(topics, starts, List.of(), List.of(), List.of()) : null;
-        rounds.add(new Round(0, floors, prepared, completed, commits, Arrays.asList(ends), base));
+        Long[] known = ends.clone();
+        Map<String, Round.Absence> topics = new HashMap<>();
+        absent.forEach((partition, reason) -> {
+            known[partition] = Round.UNKNOWN;
+            topics.put(TOPICS.get(partition).name(), reason);
+        });
+        Base base = starts != null ? new Base(TOPICS, starts, List.of(), List.of(), List.of(), topics, null) : null;
+        rounds.add(new Round(nowMs(), floors, prepared, completed, commits, Arrays.asList(known), base));
         Long[] stable = ends.clone();
         open.forEach(one ->
                 one.records.forEach((partition, first) -> stable[partition] = Math.min(stable[partition], first)));
@@ -198,7 +268,7 @@ final class Example {
             long logStart = logStarts.getOrDefault(partition, 0L);
             long afterGap = gaps.getOrDefault(partition, logStart);
             long from = readFrom.getOrDefault(partition, afterGap);
-            long end = lagging.getOrDefault(partition, ends[partition]);
+            long end = end(partition);
             List<Tail.Committed> read = committed.get(partition).stream()
                     .filter(one -> one.first() >= from && one.marker() < end)
                     .toList();
@@ -220,12 +290,7 @@ final class Example {
                             new PlainRecords(runs, 0, false)));
         }
         return new Planner(
-                        history(rounds.size()),
-                        tails,
-                        group -> true,
-                        group -> transactional,
-                        partition -> deletion,
-                        ordering)
+                        history(rounds.size()), tails, groups, group -> transactional, partition -> deletion, ordering)
                 .plan();
     }
 

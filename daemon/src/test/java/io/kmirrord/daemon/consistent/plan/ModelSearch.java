@@ -11,10 +11,10 @@ import org.apache.kafka.common.TopicPartition;
 /** One search in a modelled journal and destination. The offset of a round is its index. */
 record ModelSearch(ModelSource source, List<Round> journal, List<ModelReplica> replicas) implements Logs {
 
-    List<Verdict> find(List<String> topics) {
+    /** Returns the outline of a journal, and adds its links. */
+    static Outline outline(List<Round> journal, List<Round.Topic> topics, Links links) {
         List<Span> spans = new ArrayList<>();
-        Links links = new Links();
-        List<TopicPartition> partitions = History.partitions(source.topics);
+        List<TopicPartition> partitions = History.partitions(topics);
         Round newest = journal.get(0);
         for (int at = 0; at < journal.size(); at++) {
             Round round = journal.get(at);
@@ -22,10 +22,16 @@ record ModelSearch(ModelSource source, List<Round> journal, List<ModelReplica> r
             if (round.base() == null) {
                 spans.get(spans.size() - 1).add(round, at + 1, 1);
             } else {
-                spans.add(new Span(new Round.EntryId("model", at), at, at + 1, 1, round, source.topics));
+                spans.add(new Span(new Round.EntryId("model", at), at, at + 1, 1, round, topics));
                 newest = round;
             }
         }
+        return new Outline(spans, newest);
+    }
+
+    List<Verdict> find(List<String> topics) {
+        Links links = new Links();
+        Outline outline = outline(journal, source.topics, links);
         PointSearch.Rules rules = new PointSearch.Rules(
                 group -> true,
                 ModelSource.ORDER,
@@ -33,7 +39,7 @@ record ModelSearch(ModelSource source, List<Round> journal, List<ModelReplica> r
                 journal.get(journal.size() - 1).atMs(),
                 (long) source.time.now(),
                 () -> false);
-        return new PointSearch(new Outline(spans, newest), source.topics, links, this, rules)
+        return new PointSearch(outline, source.topics, links, this, rules)
                 .find(links.sets(topics, TopicNames.SAME, rules.order()));
     }
 
