@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.decision.LocalLog;
 import io.kmirrord.statemachine.decision.PlannedCut;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,5 +70,134 @@ final class BoundariesTest {
         SourceEnd source = new SourceEnd(0, sourceEnd, 1_000, SourceEnd.Basis.LIVE);
         assertThat(Loss.lag(source, destinationEnd)).isEqualTo(new Quantity.Exact(lag, 1_000));
         assertThat(Loss.lag(source, destinationEnd, OffsetGaps.NONE)).isEqualTo(new Quantity.Exact(lag, 1_000));
+    }
+
+    private static Walk failingBack(DesiredState desired, SourcePosition position, LocalLog log) {
+        return new Walk().lead(20, desired).position(position, 6).fenced().described(log);
+    }
+
+    @Test
+    void aRewindMayEndAtTheHighWatermarksLogEnd() {
+        Walk walk =
+                Walk.mirroring().request(Walk.rewind(1, 80, false)).stopAt(70).described(log(80, new EpochStart(5, 0)));
+
+        assertThat(walk.memory().plannedCut()).isEqualTo(new PlannedCut(80, false, 5, 1 << 20));
+    }
+
+    @Test
+    void aTruncationToTheLogStartOffsetNeedsConsentAlthoughAnEpochPrecedesIt() {
+        LocalLog log = new LocalLog(50, 80, 80, List.of(new EpochStart(5, 0)), false, true, List.of());
+
+        assertThat(CutDecision.decide(log, 50, 0, new CutDecision.Consent(false, true, false)))
+                .isInstanceOf(CutDecision.Refused.class);
+    }
+
+    @Test
+    void aLastMirrorEpochOfZeroBoundsTheCommonRecords() {
+        Walk walk = failingBack(
+                Walk.desired(1, 0, Desired.MIRRORING),
+                new SourcePosition.Known(0, 60, 0),
+                log(80, new EpochStart(0, 0), new EpochStart(1, 40)));
+
+        assertThat(walk.last().effects()).containsExactly(new Effect.AskSourceEpoch(walk.id(), 0));
+    }
+
+    @Test
+    void aConfirmationCoversTheLastRecordThatTheOperatorWasShown() {
+        DesiredState confirmed = new DesiredState(
+                1, 0, Desired.MIRRORING, false, true, Map.of(Walk.PARTITION.partition(), 80L), Map.of());
+        Function<Long, Walk> endingAt =
+                end -> failingBack(confirmed, new SourcePosition.Known(5, 60, 0), log(end, new EpochStart(5, 0)))
+                        .result(id -> new Event.EpochAnswered(id, 5, 60))
+                        .tail(Tail.EQUAL);
+
+        Walk walk = endingAt.apply(80L);
+        assertThat(walk.last().effects()).containsExactly(walk.measuring(60));
+        assertFailed(endingAt.apply(81L), FailureCode.CUT_OVER_LIMIT);
+    }
+
+    @Test
+    void anEmptyStopAtTheSameOffsetOnTheSourceCountsAndAFullOneDoesNot() {
+        LocalLog written = new LocalLog(60, 63, 63, List.of(new EpochStart(1 << 20, 60)), false, true, List.of());
+
+        assertThat(wasEmptyAtStop(5, -1, written)).isTrue();
+        assertThat(wasEmptyAtStop(-1, 5, written)).isTrue();
+        assertThat(wasEmptyAtStop(5, 5, written)).isFalse();
+    }
+
+    private static boolean wasEmptyAtStop(int ownLme, int sourceLme, LocalLog log) {
+        Memory memory = Memory.beginning(new Position("source-cluster", ownLme, 60, 1 << 20, 0))
+                .withContact("source-cluster", 0);
+        return new CommonBounds(
+                        memory, new Alignment.Base(new SourcePosition.Known(sourceLme, 60, 0), 5, 0, 100, false, false))
+                .wasEmptyAtStop(log);
+    }
+
+    @Test
+    void theFenceOfLeaderEpochZeroIsRecordedOnce() {
+        DesiredState start = Walk.desired(1, 0, Desired.MIRRORING);
+        Walk walk = new Walk()
+                .lead(0, start)
+                .position(new SourcePosition.Absent(), 5)
+                .fenced();
+
+        walk.lead(1, start).position(new SourcePosition.Absent(), 5).fenced();
+
+        assertThat(walk.memory().openEpoch()).isZero();
+    }
+
+    @Test
+    void aSourceEpochThatEqualsTheLocalOneCannotExcuseAClientsBatch() {
+        Memory memory = Memory.beginning(null).withSourceEpoch(19, 20);
+
+        assertThat(memory.withSourceEpoch(20, 20).highestSourceEpoch()).isEqualTo(19);
+    }
+
+    @Test
+    void aProofOfTheStopEpochOutlastsThatStop() {
+        Continuity proven = new Continuity(new Continuity.Proof(40, 5, 7), 0, 0);
+
+        assertThat(proven.after(7)).isEqualTo(proven);
+        assertThat(proven.after(8)).isEqualTo(Continuity.NONE);
+    }
+
+    @Test
+    void theLowerOfTwoProofsCountsAlsoAtOffsetAndEpochZero() {
+        Continuity proven = new Continuity(new Continuity.Proof(40, 5, 7), 0, 0);
+
+        assertThat(proven.diverged(new Continuity.Proof(0, 0, 6)).proof()).isEqualTo(new Continuity.Proof(0, 0, 7));
+        assertThat(Continuity.NONE
+                        .diverged(new Continuity.Proof(0, 0, 6))
+                        .diverged(proven.proof())
+                        .proof())
+                .isEqualTo(new Continuity.Proof(0, 0, 7));
+        assertThat(new Continuity.Proof(60, 0, 7).start(log(80, new EpochStart(0, 0), new EpochStart(1, 40))))
+                .isEqualTo(40);
+    }
+
+    @Test
+    void aLogWithoutAComparableBatchContinuesOnlyIfItIsNotCompacted() {
+        assertThat(Continuity.NONE.allows(60, -1, false)).isTrue();
+        assertThat(Continuity.NONE.allows(60, -1, true)).isFalse();
+        assertThat(Continuity.NONE.allows(60, 0, false)).isFalse();
+    }
+
+    @Test
+    void anAnchorOfEpochZeroDetectsAnElection() {
+        assertThat(new Anchor(50, 40, 0).wanted(50)).isEqualTo(40);
+        assertThat(new Anchor(0, 0, 3).epochAt(0)).isEqualTo(-1);
+    }
+
+    @Test
+    void aRestartedDaemonContinuesInItsOwnLeaderEpoch() {
+        Walk walk = new Walk()
+                .lead(
+                        20,
+                        Walk.desired(1, 0, Desired.MIRRORING),
+                        Walk.SETTINGS,
+                        Walk.mirroring().recorded(),
+                        Walk.COPIED);
+
+        assertThat(walk.state().name()).isEqualTo(StateName.MIRRORING);
     }
 }

@@ -154,4 +154,45 @@ final class ContinuityTest {
         assertThat(recorded(walk).allows(60, 40, true)).isTrue();
         assertThat(recorded(walk).allows(61, 40, true)).isFalse();
     }
+
+    @Test
+    void aFailbackBelowTheDisputedRecordsNeedsNoConsentAndNoComparableBatch() {
+        SourcePosition proven = stop(6, new Continuity.Proof(60, 5, 5), false);
+        Walk walk = equalBelow(failback(proven, false), -1);
+
+        assertThat(walk.state().name()).isEqualTo(StateName.MIRRORING);
+    }
+
+    @Test
+    void anEqualLastBatchRefutesTheProof() {
+        Walk walk = equalBelow(failback(stop(6, new Continuity.Proof(40, 5, 5), false), false), 60)
+                .tail(Tail.EQUAL);
+
+        assertThat(walk.state().name()).isEqualTo(StateName.MIRRORING);
+        assertThat(recorded(walk)).isEqualTo(Continuity.NONE);
+    }
+
+    @Test
+    void aCompactedEpochIsExcusedUpToTheFirstDisputedOffset() {
+        Walk walk = failback(stop(6, new Continuity.Proof(60, -1, 5), false), false)
+                .described(TWO_EPOCHS)
+                .result(id -> new Event.EpochAnswered(id, 4, 70, true));
+
+        assertThat(walk.last().effects())
+                .containsExactly(new Effect.CompareTail(walk.id(), Effect.CompareTail.LOG_END));
+    }
+
+    @Test
+    void aSalvageThatIsRepeatedBeforeTheTruncationCountsOnce() {
+        Walk walk = equalBelow(remedied(diverged(5, 40)), 30)
+                .result(id -> new Event.CutMeasured(id, 500, 6))
+                .result(id -> new Event.Salvaged(id, 60, 20, 500))
+                .lead(22, Walk.desired(1, 1, Desired.MIRRORING), Walk.withUncleanSupport(), null, null);
+
+        equalBelow(walk, 30)
+                .result(id -> new Event.CutMeasured(id, 500, 6))
+                .result(id -> new Event.Salvaged(id, 60, 20, 500));
+
+        assertThat(walk.memory().cuts()).extracting(Cuts::count, Cuts::records).containsExactly(1, 20L);
+    }
 }

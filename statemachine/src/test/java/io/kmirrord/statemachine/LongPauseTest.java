@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.decision.EpochStart;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.decision.LocalLog;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Checks that keys deleted on the source while it is not read do not remain in the mirror partition (hazards.md#missed-tombstones). */
@@ -210,5 +211,70 @@ final class LongPauseTest {
         assertThat(walk.last().effects())
                 .as("retention emptied it: it goes on at its end")
                 .containsExactly(new Effect.CompareTail(walk.id(), Effect.CompareTail.LOG_END));
+    }
+
+    @Test
+    void aPauseRecordsTheExactTimeOnlyOfAPartitionThatHasCaughtUp() {
+        Walk walk = level(Settings.OnLongPause.FAIL);
+        long laterMs = contactMs(walk) + 1_000;
+
+        PartitionState.Led exact = (PartitionState.Led) LongPause.caughtUpAt(walk.state(), laterMs);
+
+        assertThat(exact.core().memory().contactMs()).isEqualTo(laterMs);
+        assertThat(LongPause.caughtUpAt(exact, laterMs - 1)).isEqualTo(exact);
+        for (Walk other : List.of(begun(Settings.OnLongPause.FAIL), walk.request(desired(1, 1, Desired.PAUSED)))) {
+            assertThat(LongPause.caughtUpAt(other.state(), laterMs)).isEqualTo(other.state());
+        }
+    }
+
+    @Test
+    void aNewLeaderKnowsThatTheLogHasNeverCaughtUp() {
+        Walk walk = begun(Settings.OnLongPause.FULL_COPY);
+
+        Walk later = new Walk().lead(21, START, settings(Settings.OnLongPause.FULL_COPY), walk.recorded(), Walk.COPIED);
+
+        assertThat(contactMs(later)).isEqualTo(contactMs(walk) + 300_000).isNegative();
+        assertThat(missed(later).failure()).isEqualTo(FailureCode.LONG_PAUSE);
+    }
+
+    @Test
+    void aConsentAfterAFailureInTheFirstRevisionRestartsTheLogAndNoEarlierOneDoes() {
+        Walk failed = missed(level(Settings.OnLongPause.FAIL));
+        assertThat(failed.request(new DesiredState(1, 1, Desired.MIRRORING, true, false))
+                        .memory()
+                        .beginsAnew())
+                .isTrue();
+
+        Walk early = level(Settings.OnLongPause.FAIL).request(new DesiredState(1, 1, Desired.MIRRORING, true, false));
+        assertThat(missed(early).failure()).isEqualTo(FailureCode.LONG_PAUSE);
+    }
+
+    @Test
+    void theEndOfAConsentIsRecordedAlsoForATopicThatIsNotCompacted() {
+        Settings deleting = Walk.withUncleanSupport();
+        Walk consented = failedBackWithConsent(deleting).result(id -> new Event.FetchProgressed(id, 90, true));
+        Walk plain = Walk.mirroring(deleting).result(id -> new Event.FetchProgressed(id, 90, true));
+
+        assertThat(consented.recorded().memory().mayStartOver()).isFalse();
+        assertThat(plain.last().effects()).isEmpty();
+    }
+
+    @Test
+    void aRestartKeepsTheContactTimeOnlyOfAStopOfTheSameSource() {
+        Function<String, Long> contactAfterRestart = cluster -> {
+            DesiredState stop = desired(1, 1, Desired.STOPPED);
+            return contactMs(level(Settings.OnLongPause.FAIL)
+                    .request(stop)
+                    .lead(1 << 20, stop)
+                    .stopAt(60)
+                    .result(Event.OpenAborted::new)
+                    .result(id -> new Event.MarkPut(id, 60))
+                    .result(Event.PartitionOpened::new)
+                    .request(desired(2, 0, Desired.MIRRORING))
+                    .result(id -> new Event.PositionRead(id, new SourcePosition.Absent(), cluster, 5, 0, 100)));
+        };
+
+        assertThat(contactAfterRestart.apply("source-cluster")).isEqualTo(contactMs(level(Settings.OnLongPause.FAIL)));
+        assertThat(contactAfterRestart.apply("other-cluster")).isZero();
     }
 }

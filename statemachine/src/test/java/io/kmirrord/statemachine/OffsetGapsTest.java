@@ -2,13 +2,16 @@
 package io.kmirrord.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.statemachine.assessment.Loss;
 import io.kmirrord.statemachine.assessment.SourceEnd;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.decision.FollowedStart;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class OffsetGapsTest {
@@ -71,5 +74,14 @@ final class OffsetGapsTest {
         assertThat(AT_500.afterStop(GAP + 501, GAP + 501)).isEqualTo(AT_500);
         assertThat(AT_500.withOwn(GAP).afterStop(400, GAP + 400).source())
                 .containsExactly(new OffsetGaps.Range(400, GAP + 400));
+    }
+
+    @Test
+    void aGapIsZeroOrFitsIntoOneSegment() {
+        assertThat(Stream.of("0", "1000", "2000000000").map(OffsetGaps::parse))
+                .containsExactly(0L, 1_000L, 2_000_000_000L);
+        for (String text : List.of("999", "2000000001", "-1", "", "1e6")) {
+            assertThatThrownBy(() -> OffsetGaps.parse(text)).hasMessageStartingWith("'" + text + "'; accepted");
+        }
     }
 }

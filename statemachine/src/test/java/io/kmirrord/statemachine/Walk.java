@@ -207,4 +207,14 @@ final class Walk {
         assertThat(found).isNotNull();
         return java.util.Objects.requireNonNull(found);
     }
+
+    Memory memory() {
+        return led().core().memory();
+    }
+
+    /** The code with which the partition is FAILED. */
+    FailureCode failure() {
+        assertThat(state).isInstanceOf(PartitionState.Failed.class);
+        return ((PartitionState.Failed) state).failure().code();
+    }
 }
