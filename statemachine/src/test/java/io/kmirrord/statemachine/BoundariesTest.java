@@ -8,6 +8,7 @@ import io.kmirrord.statemachine.assessment.Loss;
 import io.kmirrord.statemachine.assessment.Quantity;
 import io.kmirrord.statemachine.assessment.SourceEnd;
 import io.kmirrord.statemachine.decision.CutDecision;
+import io.kmirrord.statemachine.decision.EpochExchange;
 import io.kmirrord.statemachine.decision.EpochStart;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.decision.LocalLog;
@@ -77,7 +78,7 @@ final class BoundariesTest {
     }
 
     @Test
-    void aRewindMayEndAtTheHighWatermarksLogEnd() {
+    void aRewindMayEndAtALogEndAboveTheHighWatermark() {
         Walk walk =
                 Walk.mirroring().request(Walk.rewind(1, 80, false)).stopAt(70).described(log(80, new EpochStart(5, 0)));
 
@@ -199,5 +200,18 @@ final class BoundariesTest {
                         Walk.COPIED);
 
         assertThat(walk.state().name()).isEqualTo(StateName.MIRRORING);
+    }
+
+    @Test
+    void aStopAfterABatchOfEpochZeroWasNotEmpty() {
+        assertThat(new Position("source-cluster", 0, 60, 1 << 20, 0).wasEmpty()).isFalse();
+    }
+
+    @Test
+    void anEpochThatEndsOnTheSourceBeforeItBeginsLocallyIsNotCommon() {
+        LocalLog log = log(80, new EpochStart(3, 0), new EpochStart(5, 40));
+
+        assertThat(EpochExchange.answer(log, new EpochExchange.Ask(5, 80), 5, 30))
+                .isEqualTo(new EpochExchange.Ask(3, 30));
     }
 }

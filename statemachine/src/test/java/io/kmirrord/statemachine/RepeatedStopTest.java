@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A new leader repeats a stop whose mark is recorded. */
+/** Stops that a new leader or a retry repeats. */
 final class RepeatedStopTest {
     private static final int E = 1 << 20;
     private static final DesiredState STOP = Walk.desired(1, 1, Desired.STOPPED);

@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.decision.EpochStart;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.decision.LocalLog;
 import io.kmirrord.statemachine.decision.ReplicaLog;
+import io.kmirrord.statemachine.settings.MirrorSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -212,5 +213,24 @@ final class RewindTest {
         Walk next = new Walk()
                 .lead(E + 1, CLOSED, Walk.SETTINGS, waiting().recorded(), new FenceSeen(1, FencePhase.STOPPED, E));
         assertThat(next.recorded().state()).isEqualTo(StateName.STOPPED);
+    }
+
+    @Test
+    void aConsistentFailoverMovesTheContactTimeBackByItsWindow() {
+        Settings settings = MirrorSettings.usable(Map.of("source.profile", "east", "consistent.failover", "true"))
+                .orElseThrow()
+                .forTopic(true);
+        Walk walk = Walk.mirroring(settings).result(id -> new Event.FetchProgressed(id, 80, true));
+        long contactMs = walk.memory().contactMs();
+
+        walk.request(Walk.rewind(1, 50, false))
+                .stopAt(80)
+                .described(Walk.log(80, new EpochStart(5, 0)))
+                .result(id -> new Event.Salvaged(id, 80, 30, 300))
+                .result(id -> new Event.CutDone(id, 50))
+                .result(Event.BarrierReached::new)
+                .result(id -> new Event.HighWatermarkReached(id, 50, 5));
+
+        assertThat(Recorded.earliestContactMs(List.of(walk.recorded()))).isEqualTo(contactMs - 60_000);
     }
 }

@@ -12,7 +12,9 @@ import static io.kmirrord.statemachine.assessment.Samples.reported;
 import static io.kmirrord.statemachine.assessment.Samples.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.statemachine.Continuity;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.PartitionEvidence.Local;
 import io.kmirrord.statemachine.assessment.SourceEnd.Basis;
@@ -21,6 +23,8 @@ import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.statemachine.view.Suspicion;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -255,5 +259,35 @@ final class AssessmentTest {
     void aNewCoordinatorHasNoEvidenceUntilARoundSucceeds() {
         assertFinds(round("groups", 5_000, -1), Health.UNKNOWN, FindingCode.SYNC_UNKNOWN);
         assertFinds(round("groups", 61_000, -1), Health.WARNING, FindingCode.SYNC_STALE);
+    }
+
+    @Test
+    void aLogThatIsSuspectedOrProvenToDifferIsNotHealthy() {
+        Local suspected = Samples.local(100).with(Suspicion.UNVERIFIED);
+        Memory proven = Memory.beginning(null).withContinuity(new Continuity(new Continuity.Proof(40, 5, 5), 0, 0));
+
+        assertFinds(evidence(with(suspected, 0, false)), Health.WARNING, FindingCode.UNVERIFIED);
+        assertFinds(
+                evidence(partition(
+                        Desired.MIRRORING, recorded(StateName.MIRRORING, proven, null, null), CONFIRMED, 100)),
+                Health.WARNING,
+                FindingCode.UNVERIFIED);
+    }
+
+    @Test
+    void anEmptyPartitionIsHealthyAndOneWithoutInSyncReplicasIsNot() {
+        assertFinds(evidence(mirroring(source(0, Basis.CONFIRMED), 0)), Health.HEALTHY);
+        assertFinds(
+                evidence(with(new Local(100, "", 0, 3, 1, 0), 0, false)), Health.CRITICAL, FindingCode.UNDER_MIN_ISR);
+    }
+
+    @Test
+    void theItemsOfOneReasonAreCountedAcrossTheSyncs() {
+        Map<String, RecordValue.SyncReport> reports = new HashMap<>(skipped("groups", "group", "REFUSED", 2));
+        reports.putAll(skipped("acls", "acl", "REFUSED", 3));
+
+        assertThat(Assessment.of(reported(caughtUp(), reports), NOW_MS).findings())
+                .map(Finding::count)
+                .containsExactly(5);
     }
 }

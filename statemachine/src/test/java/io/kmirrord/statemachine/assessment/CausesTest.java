@@ -206,4 +206,13 @@ final class CausesTest {
                         .advice())
                 .contains("stop it");
     }
+
+    @Test
+    void aDeletedTopicDoesNotHideThatItsSourceRejectsWrites() {
+        Skipped exceeded = new Skipped("topic", "lost", "ON_DESTINATION", "has unconfirmed records");
+
+        assertThat(causes(Map.of("rpo-exceeded", report(exceeded)), deleted("lost")))
+                .map(Cause::consequence)
+                .containsExactlyInAnyOrder(Consequence.UNAVAILABLE, Consequence.SOURCE_CLOSED);
+    }
 }

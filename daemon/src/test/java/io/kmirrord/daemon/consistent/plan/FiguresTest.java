@@ -84,4 +84,19 @@ class FiguresTest {
                 .contains("group g");
         assertThat(example.plannedOffsets()).isEmpty();
     }
+
+    @Test
+    void theTimesOfAKeptTransactionDoNotCount() throws NoRecoveryPoint {
+        Example.Pending kept = example.version2(1, 100).write(A).markersAt(50).prepare();
+        Example.Pending late =
+                example.version2(2, 110).write(B).markersAt(90_000).prepare();
+        example.round();
+        kept.markers().complete();
+        late.markers().complete();
+        example.version2(3, 200).write(A).commit();
+        example.round();
+
+        assertThat(example.plan().point().atMs()).isEqualTo(200);
+        assertThat(example.plan().discardedMs()).isZero();
+    }
 }

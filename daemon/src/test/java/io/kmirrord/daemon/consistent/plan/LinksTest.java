@@ -99,4 +99,16 @@ class LinksTest {
         links.trim(3);
         assertThat(sets(TopicOrder.NONE, "a", "b")).containsExactly(alone("a"), alone("b"));
     }
+
+    @Test
+    void aTransactionalIdAlsoConnectsAProducerThatOnlyCommitsOffsets() {
+        example.version2(1, 100).write(B).commit();
+        example.version2(2, 100).consume(A, 0).markers();
+        record();
+        Round.Transaction renewed =
+                new Round.Transaction(9, "pseudonym", 2, (short) 0, true, 100, List.of(), List.of(0), List.of(), "p1");
+        links.add(new Round(0, List.of(), List.of(renewed), List.of(), List.of(), List.of(), null), List.of(), 3);
+
+        assertThat(sets(TopicOrder.NONE, "a", "b")).containsExactly(linked(List.of("g"), "a", "b"));
+    }
 }

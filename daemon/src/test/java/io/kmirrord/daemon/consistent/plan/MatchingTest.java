@@ -10,6 +10,8 @@ import io.kmirrord.daemon.consistent.plan.Matching.Marker;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One producer in a log whose positions are rounds. The history ends with round 9. */
 class MatchingTest {
@@ -160,5 +162,57 @@ class MatchingTest {
         marker(9, 387);
 
         assertThatThrownBy(() -> match(0)).hasMessageStartingWith(NO_FIT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"124, true", "125, false", "80, true", "79, false"})
+    void theClocksMayDifferByTwentyMilliseconds(long markerMs, boolean fits) throws NoRecoveryPoint {
+        transaction(6, 6, 100);
+        marker(6, markerMs);
+
+        if (fits) {
+            assertThat(match(4)).containsExactly(0L);
+        } else {
+            assertThatThrownBy(() -> match(4)).hasMessageStartingWith(NO_FIT);
+        }
+    }
+
+    @Test
+    void theWholeHistoryAcceptsOnlyAConstantClockDifference() throws NoRecoveryPoint {
+        transaction(6, 6, 100);
+        transaction(7, 7, 250);
+        marker(6, 200);
+        marker(7, 356);
+        assertThat(match(0)).containsExactly(0L, 1L);
+
+        markers.remove(1);
+        marker(7, 357);
+        assertThatThrownBy(() -> match(0)).hasMessageStartingWith(NO_FIT);
+    }
+
+    @Test
+    void theClocksMayChooseALaterTransactionForTheFirstMarker() throws NoRecoveryPoint {
+        transaction(1, 9, 100);
+        transaction(1, NEVER, 200);
+        marker(8, 202);
+
+        assertThat(match(0)).containsExactly(1L);
+    }
+
+    @Test
+    void aNewerMarkerMayFollowThatOfAnUncompletedTransaction() throws NoRecoveryPoint {
+        transaction(5, 5, 100);
+        transaction(7, NEVER, 200);
+        marker(6, 202);
+        marker(9, 300);
+
+        assertThat(match(4)).containsExactly(1L, NEWER);
+    }
+
+    @Test
+    void aTransactionThatIsCompletedInTheLastReplicatedRoundNeedsItsMarker() {
+        transaction(9, 9, 100);
+
+        assertThatThrownBy(() -> match(4)).hasMessageStartingWith(NO_FIT);
     }
 }

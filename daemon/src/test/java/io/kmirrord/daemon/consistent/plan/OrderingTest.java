@@ -6,8 +6,11 @@ import static io.kmirrord.daemon.consistent.plan.Example.B;
 import static io.kmirrord.daemon.consistent.plan.Example.REPARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.statemachine.Rewind;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class OrderingTest {
@@ -100,5 +103,69 @@ class OrderingTest {
         example.readFrom.put(A, 2L);
 
         example.assertRefused("check that the orders agree", true);
+    }
+
+    @Test
+    void aTransactionOfALaterStageFollowsTheOrderToo() throws NoRecoveryPoint {
+        order(Map.of(A, 0, B, 1, REPARTITION, 2));
+        for (int round = 0; round < 8; round++) {
+            example.version2(1, 100L * round).write(REPARTITION).commit();
+            writeRounds(1, A, B);
+        }
+        example.lagging.put(A, 5L);
+
+        assertThat(example.plannedEnds()).containsExactly(5L, 4L, 7L);
+        assertThat(example.plan().targets()).containsEntry(B, new Rewind.Target(4, 3, List.of()));
+    }
+
+    @Test
+    void keptTransactionsOfAnEarlierStageTruncateNoLaterOne() throws NoRecoveryPoint {
+        order(A_BEFORE_B);
+        Example.Pending slow = example.version2(1, 100).write(A).prepare();
+        writeRounds(3, B);
+        slow.markers().complete();
+        example.round();
+
+        assertThat(example.plannedEnds()).containsExactly(2L, 3L, 0L);
+    }
+
+    @Test
+    void anOrderNeverKeepsMoreThanTheTransactionsAllow() throws NoRecoveryPoint {
+        order(A_BEFORE_B);
+        example.version2(1, 100).write(B, REPARTITION).prepare().marker(B);
+        writeRounds(5, A, B);
+
+        assertThat(example.plannedEnds()).containsExactly(5L, 1L, 1L);
+    }
+
+    @Test
+    void anOrderNeedsEveryOffsetFromTheRoundOfItsLastStage() throws NoRecoveryPoint {
+        order(Map.of(A, 0, B, 1, REPARTITION, 2));
+        writeRounds(8, A, B, REPARTITION);
+        example.lagging.put(A, 5L);
+
+        example.readFrom.put(A, 2L);
+        assertThat(example.plannedEnds()).containsExactly(5L, 4L, 3L);
+        example.readFrom.put(A, 3L);
+        example.assertRefused("needs an older point than the journal has", true);
+    }
+
+    @Test
+    void anOrderEndsALogAtItsFirstRecordOutsideOfTransactionsFromTheBoundOn() {
+        PlainRecords.Builder builder = new PlainRecords.Builder();
+        builder.add(new PlainRecords.Run(0, 5, 1, -1));
+        builder.add(new PlainRecords.Run(5, 8, 1, 1));
+        builder.add(new PlainRecords.Run(8, 10, 2, 1));
+        builder.add(new PlainRecords.Run(15, 20, 2, 2));
+        PlainRecords records = builder.build();
+
+        assertThat(records.runs()).hasSize(3);
+        assertThat(LongStream.of(6, 8, 9, 10).mapToObj(records::endFor).map(Optional::orElseThrow))
+                .containsExactly(
+                        new PlainRecords.End(6, 1),
+                        new PlainRecords.End(8, 1),
+                        new PlainRecords.End(9, 2),
+                        new PlainRecords.End(15, 2));
+        assertThat(records.endFor(20)).isEmpty();
     }
 }

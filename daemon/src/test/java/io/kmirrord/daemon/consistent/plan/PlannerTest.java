@@ -7,6 +7,7 @@ import static io.kmirrord.daemon.consistent.plan.Example.REPARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -205,5 +206,43 @@ class PlannerTest {
         example.rounds(4);
         example.logStarts.put(Example.REPARTITION, 1L);
         example.assertRefused("by an application whose offsets the journal does not have", false);
+    }
+
+    @Test
+    void anIdleGroupKeepsTheOffsetThatItHadBeforeTheJournal() throws NoRecoveryPoint {
+        List<Round.Offset> idle = List.of(new Round.Offset("g", A, 1, "metadata"));
+        example.rounds.set(
+                0,
+                example.rounds
+                        .get(0)
+                        .with(new Round.Base(Example.TOPICS, List.of(0L, 0L, 0L), List.of(), idle, List.of())));
+        example.append(A);
+        example.rounds(2);
+
+        assertThat(example.plan().offsets()).isEqualTo(idle);
+    }
+
+    @Test
+    void aCompletedTransactionWithoutItsMarkerInTheOffsetsLogIsRejected() {
+        example.version2(1, 100).consume(A, 0).write(B).prepare().marker(B).complete();
+        example.round();
+
+        example.assertRefused("in partition 0 of the offsets log do not fit", false);
+    }
+
+    @Test
+    void aPartitionThatWasAddedLaterWasEmptyBefore() {
+        example.append(A);
+        example.round();
+        List<Round.Topic> widened = new ArrayList<>(Example.TOPICS);
+        widened.add(Example.TOPICS.get(A));
+
+        History history = History.of(example.rounds, widened, List.of(A, 3)).orElseThrow();
+        Span span =
+                ModelSearch.outline(example.rounds, Example.TOPICS, new Links()).last();
+
+        assertThat(history.partitions().get(3)).hasToString("a-1");
+        assertThat(history.round(2).ends()).containsExactly(1L, 0L, 0L, 0L);
+        assertThat(List.of(span.end(3), span.floor(3), span.start(3))).containsOnly(0L);
     }
 }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.view.RecoveryCause;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -288,5 +289,80 @@ class PointSearchTest {
         example.batches.get(A).remove(28L);
 
         assertThat(ends(point("a", "b"))).containsExactly(30L, 27L);
+    }
+
+    @Test
+    void topicsShareAPointThatNeedsAConfirmationOnlyIfEachNeedsItsOwn() {
+        records(30, A, B);
+        example.lagging.putAll(Map.of(A, 5L, B, 5L));
+        assertThat(point("a", "b").caveat()).isPresent();
+
+        example.lagging.clear();
+        processes(5);
+        example.logStarts.put(A, 35L);
+        example.deletion = Deletion.RETENTION;
+        assertThat(search.find("a", "app-repartition", "b"))
+                .extracting(
+                        Verdict::topics,
+                        verdict -> ((Verdict.Point) verdict).caveat().isPresent())
+                .containsExactly(tuple(List.of("a", "b"), true), tuple(List.of("app-repartition"), false));
+    }
+
+    @Test
+    void markersThatTheJournalCannotExplainMoveThePointBeforeThem() {
+        transactions(10, A);
+        for (int producer = 2; producer < 42; producer++) {
+            example.version2(producer, example.nowMs()).write(A).markers();
+            transactions(1, A);
+        }
+        // The cleaner limit shows where the last search found its point.
+        search.limits.put(A, 10L);
+        assertThat(ends(point("a"))).containsExactly(21L);
+        assertThat(point("a").caveat().orElseThrow()).contains("do not fit the source's transaction log");
+
+        search.limits.put(A, 40L);
+        assertBlocked(only("a"), RecoveryCause.MARKERS_UNMATCHED, "do not fit the source's transaction log");
+    }
+
+    @Test
+    void aLogThatWasNotExaminedToItsEndHasAnUnknownLoss() {
+        example.version2(1, 100).write(A).markers();
+        example.version2(2, 101 + Example.WINDOW_MS).write(A).markers();
+        example.version2(3, 102 + Example.WINDOW_MS).write(A).markers();
+
+        assertThat(point("a").plan().discardedMs()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void orderedRecordsThatOutlastTheJournalByMoreThanTheWindowNeedAConfirmation() {
+        search.order = "a>b";
+        records(20, A, B);
+        example.rounds.subList(7, example.rounds.size()).clear();
+
+        search.silentMs = Example.WINDOW_MS;
+        assertRecent(point("a", "b"), 20L, 4L);
+        search.silentMs = 60_000;
+        assertThat(point("a", "b").plan().discardedMs()).isEqualTo(14_000);
+        assertThat(point("a", "b").caveat()).isPresent();
+    }
+
+    @Test
+    void aStageThatTransactionsWriteToBoundsTheNextOnlyAroundThePoint() {
+        search.order = "a>b>app-repartition";
+        transactions(1, A);
+        records(39, A, B, REPARTITION);
+        example.lagging.put(REPARTITION, 5L);
+
+        assertThat(ends(point("a", "b", "app-repartition"))).containsExactly(41L, 15L, 5L);
+    }
+
+    @Test
+    void aStageThatWasCompactedAfterThePointBoundsTheNextOnlyAroundThePoint() {
+        search.order = "a>b>app-repartition";
+        records(40, A, B, REPARTITION);
+        example.lagging.put(REPARTITION, 5L);
+        example.batches.get(A).remove(38L);
+
+        assertThat(ends(point("a", "b", "app-repartition"))).containsExactly(40L, 15L, 5L);
     }
 }

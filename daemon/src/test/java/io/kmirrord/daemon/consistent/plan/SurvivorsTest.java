@@ -125,4 +125,57 @@ class SurvivorsTest {
 
         assertThat(example.plannedEnds()).containsExactly(2L, 0L);
     }
+
+    @Test
+    void aMarkerAtTheFirstOffsetAfterTheAnchorIsTruncated() throws NoRecoveryPoint {
+        Example.Pending undone = example.version2(1, 100).write(A, B);
+        example.rounds(3);
+        undone.prepare().marker(A);
+        example.round();
+
+        assertThat(example.plannedEnds()).containsExactly(1L, 1L, 0L);
+    }
+
+    @Test
+    void aTransactionOfTheSameMillisecondAsAnUndoneOneIsUndone() throws NoRecoveryPoint {
+        example.version2(1, 299).write(A).commit();
+        example.version2(2, 300).write(B).commit();
+        endAt300();
+
+        assertThat(example.plannedEnds()).containsExactly(2L, 1L, 1L);
+    }
+
+    @Test
+    void aTransactionThatIsCompletedInTheLastRoundAndHasReadAllItsInputIsKept() throws NoRecoveryPoint {
+        example.append(A);
+        Example.Pending last = example.version2(1, 100).consume(A, 1).write(B).prepare();
+        example.round();
+        last.markers().complete();
+        example.round();
+
+        assertThat(example.plannedEnds()).containsExactly(1L, 2L, 0L);
+        assertThat(example.plannedOffsets()).containsExactly(1L);
+    }
+
+    @Test
+    void aConsumerOfOtherPartitionsDoesNotHoldThePlanBack() throws NoRecoveryPoint {
+        example.version2(1, 400).write(A).commit();
+        example.version2(2, 300).consume(B, 0).prepare().markers();
+        example.rounds(2);
+        example.version2(1, 500).write(A).commit();
+        example.round();
+        example.included.remove(B);
+
+        assertThat(example.plannedEnds()).containsExactly(3L, 0L);
+        assertThat(example.plan().point().notCovered()).isEmpty();
+    }
+
+    @Test
+    void offsetsOfATransactionThatIsNewerThanTheJournalAreUndone() throws NoRecoveryPoint {
+        example.append(A);
+        example.version2(1, 100).consume(A, 1).markers();
+        example.round();
+
+        assertThat(example.plannedOffsets()).isEmpty();
+    }
 }
