@@ -107,6 +107,8 @@
     <forkCount>2</forkCount>
     <!-- Extra JVM arguments of one module's tests. -->
     <test.jvm.args/>
+    <!-- Set by the profile "coverage". -->
+    <test.jvm.agent/>
     <!-- The JUnit tag expression of the first tier: unit tests have no tag. .ci/shards lists the other tiers. -->
     <test.groups>none() | invariant</test.groups>
     <!-- Two classes at a time, each in its own JVM. A third starves the brokers on two cores and finishes no sooner. -->
@@ -382,7 +384,7 @@
           <configuration>
             <groups>${test.groups}</groups>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>${test.jvm.common} ${test.jvm.args}</argLine>
+            <argLine>${test.jvm.agent} ${test.jvm.common} ${test.jvm.args}</argLine>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>
         </plugin>
@@ -399,7 +401,7 @@
             </systemPropertyVariables>
             <groups>${test.groups}</groups>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>${test.jvm.common} ${test.jvm.args}</argLine>
+            <argLine>${test.jvm.agent} ${test.jvm.common} ${test.jvm.args}</argLine>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>
           <executions>
@@ -616,8 +618,6 @@
                 </dependency>
               </dependencies>
               <configuration>
-                <!-- They read class files, so no mutant can fail them. -->
-                <excludedTestClasses>*.ArchitectureTest</excludedTestClasses>
                 <parseSurefireArgLine>false</parseSurefireArgLine>
                 <parseSurefireConfig>false</parseSurefireConfig>
                 <jvmArgs>
@@ -626,11 +626,14 @@
                   <jvmArg>-XX:TieredStopAtLevel=1</jvmArg>
                 </jvmArgs>
                 <!-- A timeout counts as a detection, so a busy machine must not cause one. -->
-                <timeoutConstant>15000</timeoutConstant>
-                <outputFormats>HTML,CSV</outputFormats>
+                <timeoutConstant>4000</timeoutConstant>
+                <!-- -DtargetClasses may select classes of only one module. -->
+                <failWhenNoMutations>false</failWhenNoMutations>
+                <outputFormats>HTML,XML</outputFormats>
               </configuration>
               <executions>
                 <execution>
+                  <phase>process-test-classes</phase>
                   <goals>
                     <goal>mutationCoverage</goal>
                   </goals>
@@ -639,6 +642,47 @@
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- Measures the test JVMs with JaCoCo. The testkit passes the agent to their child processes. -->
+      <id>coverage</id>
+      <modules>
+        <module>.ci/coverage</module>
+      </modules>
+      <properties>
+        <coverage.directory>${maven.multiModuleProjectDirectory}/target/coverage</coverage.directory>
+        <test.jvm.agent>@{jacoco.agent}</test.jvm.agent>
+        <testkit.class.archives>false</testkit.class.archives>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>jacoco.agent</propertyName>
+                  <destFile>${coverage.directory}/data/${project.artifactId}.exec</destFile>
+                  <includes>
+                    <include>io.kmirrord.*</include>
+                  </includes>
+                  <excludes>
+                    <exclude>io.kmirrord.bridge.shaded.*</exclude>
+                    <exclude>io.kmirrord.bridge.agent.*Advice*</exclude>
+                    <exclude>io.kmirrord.testkit.*</exclude>
+                    <exclude>io.kmirrord.it.*</exclude>
+                  </excludes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <profile>

@@ -67,19 +67,18 @@
   <profiles>
     <profile>
       <id>mutation</id>
+      <!-- PIT reads these properties, so the command line can replace them. -->
+      <properties>
+        <targetClasses>io.kmirrord.daemon.consistent.plan.*</targetClasses>
+        <targetTests>io.kmirrord.daemon.consistent.plan.*Test</targetTests>
+        <!-- Every surviving mutant would repeat its seeded histories. -->
+        <excludedTestClasses>*.PlannerModelTest</excludedTestClasses>
+      </properties>
       <build>
         <plugins>
           <plugin>
             <groupId>org.pitest</groupId>
             <artifactId>pitest-maven</artifactId>
-            <configuration>
-              <targetClasses>
-                <param>io.kmirrord.daemon.consistent.plan.*</param>
-              </targetClasses>
-              <targetTests>
-                <param>io.kmirrord.daemon.consistent.plan.*Test</param>
-              </targetTests>
-            </configuration>
           </plugin>
         </plugins>
       </build>

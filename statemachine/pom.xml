@@ -24,21 +24,18 @@
   <profiles>
     <profile>
       <id>mutation</id>
+      <!-- PIT reads these properties, so the command line can replace them. -->
+      <properties>
+        <targetClasses>~io\.kmirrord\.statemachine\.[A-Z].*,io.kmirrord.statemachine.decision.*,io.kmirrord.statemachine.assessment.*</targetClasses>
+        <targetTests>io.kmirrord.statemachine.*Test</targetTests>
+        <!-- Slow tests of other code. Every surviving mutant that they execute would repeat them. -->
+        <excludedTestClasses>*.ArchitectureTest,*.codec.*,*.StateViewTest</excludedTestClasses>
+      </properties>
       <build>
         <plugins>
           <plugin>
             <groupId>org.pitest</groupId>
             <artifactId>pitest-maven</artifactId>
-            <configuration>
-              <targetClasses>
-                <param>~io\.kmirrord\.statemachine\.[A-Z].*</param>
-                <param>io.kmirrord.statemachine.decision.*</param>
-                <param>io.kmirrord.statemachine.assessment.*</param>
-              </targetClasses>
-              <targetTests>
-                <param>io.kmirrord.statemachine.*Test</param>
-              </targetTests>
-            </configuration>
           </plugin>
         </plugins>
       </build>

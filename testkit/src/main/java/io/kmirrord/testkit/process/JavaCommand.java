@@ -119,6 +119,16 @@ public final class JavaCommand {
             command.add(ClassArchive.option(java, mainClass, libraries));
             command.addAll(QUICK_START);
         }
+        // JaCoCo must precede the bridge, and the launcher puts the variable's options before those of the command
+        // line.
+        var tools = new ArrayList<>(toolOptions);
+        if (runsProductCode()) {
+            if (tools.isEmpty()) {
+                command.addAll(Coverage.OPTIONS);
+            } else {
+                tools.addAll(0, Coverage.OPTIONS);
+            }
+        }
         command.addAll(ALLOW_NATIVE);
         command.addAll(jvmOptions);
         command.add("-cp");
@@ -129,10 +139,14 @@ public final class JavaCommand {
         command.addAll(arguments);
         var variables = new LinkedHashMap<String, String>();
         variables.put(
-                "JDK_JAVA_OPTIONS",
-                toolOptions.stream().map(JavaCommand::quoted).collect(Collectors.joining(" ")));
+                "JDK_JAVA_OPTIONS", tools.stream().map(JavaCommand::quoted).collect(Collectors.joining(" ")));
         variables.putAll(environment);
         return new ProcessSpec(name, command, variables, directory, logFile);
+    }
+
+    private boolean runsProductCode() {
+        return mainClass.startsWith("io.kmirrord.")
+                || toolOptions.stream().anyMatch(option -> option.contains("storage-bridge"));
     }
 
     /** The launcher splits the variable at white space outside quotes and knows no escapes (its manual page, JDK_JAVA_OPTIONS). */
