@@ -43,6 +43,7 @@ import io.kmirrord.protocol.net.NettyResources;
 import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.assessment.MirrorReports;
 import io.kmirrord.statemachine.assessment.RecoverySearch;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.AllowedAddresses;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -131,8 +132,8 @@ final class Coordination implements AutoCloseable {
                 new ReplicaConfigs(admin, config.destination().client(), stateTopic));
         Supplier<CompletableFuture<Admin>> shared = () -> CompletableFuture.completedFuture(admin);
         configs = new DestinationConfigs(new AdminConfigs(shared), stateTopic);
-        ClusterGroups groups = new AdminGroups(GroupType.CONSUMER, shared);
-        ClusterGroups shares = new AdminGroups(GroupType.SHARE, shared);
+        ClusterGroups groups = new AdminGroups(GroupType.CONSUMER, Role.DAEMON, shared);
+        ClusterGroups shares = new AdminGroups(GroupType.SHARE, Role.DAEMON, shared);
         Function<String, GroupCommits> commits =
                 mirror -> new ProducerCommits(config.destination().client(), admin, idOfGroups(stateTopic, mirror));
         CoordinatorParts parts = new CoordinatorParts(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic;
 
+import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.List;
 import java.util.Optional;
@@ -21,13 +22,8 @@ public interface StateWriter extends AutoCloseable {
      */
     CompletableFuture<Void> write(List<StateRecord> records);
 
-    /** Returns the principal that it authenticates as, such as {@code User:kmirrord}; empty if unknown. */
-    default String principal() {
-        return "";
-    }
-
-    /** Returns the principal as an ACL names it, if that is certain. */
-    default Optional<String> certainPrincipal() {
+    /** Returns the principal that it authenticates as, and its cluster; empty if they are unknown. */
+    default Optional<Grantee> grantee() {
         return Optional.empty();
     }
 

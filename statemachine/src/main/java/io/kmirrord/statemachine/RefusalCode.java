@@ -15,7 +15,7 @@ public enum RefusalCode {
     PRODUCER_IDS_NOT_RESERVED(
             "the controller did not reserve the producer ids",
             "check the active controller and its daemon, then retry"),
-    PRODUCER_IDS_UNAUTHORIZED("the daemons may not request producer ids", "grant them IdempotentWrite on the cluster"),
+    PRODUCER_IDS_UNAUTHORIZED("the daemons may not request producer ids", "grant the named permission"),
     PRODUCER_IDS_NOT_DRAINED(
             "a broker may still hand out producer ids that the source uses", "check the named brokers, then retry"),
     SOURCE_UNREACHABLE("the coordinator cannot use the source", "run `mirrorctl check MIRROR`"),

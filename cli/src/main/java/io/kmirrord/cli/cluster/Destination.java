@@ -4,6 +4,7 @@ package io.kmirrord.cli.cluster;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -20,7 +21,7 @@ import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateWriter;
 import io.kmirrord.statetopic.export.StateExport;
-import io.kmirrord.statetopic.kafka.Denials;
+import io.kmirrord.statetopic.kafka.Login;
 import java.io.Reader;
 import java.io.Writer;
 import java.time.Clock;
@@ -291,6 +292,11 @@ public final class Destination implements AutoCloseable {
         return topics;
     }
 
+    /** Returns the caller's principal on this cluster. */
+    public Grantee caller() {
+        return Login.grantee(config.clientProperties());
+    }
+
     public String bootstrapServers() {
         return String.valueOf(config.clientProperties().get("bootstrap.servers"));
     }
@@ -338,10 +344,8 @@ public final class Destination implements AutoCloseable {
         if (!hidden.isEmpty()) {
             all.add("leaders are unknown for " + Plural.of(hidden.size(), "topic") + ", including "
                     + hidden.iterator().next() + ": "
-                    + Denials.needs(
-                            config.clientProperties(),
-                            List.of(Permission.DESCRIBE_TOPICS.on(
-                                    hidden.iterator().next()))));
+                    + caller().needs(Permission.DESCRIBE_TOPICS.on(
+                            hidden.iterator().next())));
         }
         return all;
     }

@@ -13,7 +13,6 @@ import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.permission.Grant;
 import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
@@ -92,10 +91,10 @@ public final class Direction {
             deleted.add(own.name());
         } else if (onActive.isHidden() || (onReturned != null && onReturned.isHidden())) {
             Grant needed = Permission.DESCRIBE_TOPICS.on(onActive.isHidden() ? own.name() : own.sourceName());
-            String cluster = (onActive.isHidden() ? active : returned).name();
+            Side side = onActive.isHidden() ? active : returned;
             throw CliError.NOT_AUTHORIZED.withRemedy(
-                    needed.advice(Role.OPERATOR, cluster) + ", then retry",
-                    "DESCRIBE on " + needed.resource().name() + " of " + cluster);
+                    "run that command, then retry",
+                    "on " + side.name() + ", " + side.caller().needs(needed));
         } else if (Patterns.parse(own.mirror().definition().excludes()).matches(own.name())) {
             leaveOut(
                     own,

@@ -4,6 +4,7 @@ package io.kmirrord.cli.failback;
 import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.statemachine.permission.Grantee;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,8 @@ public record Side(
         String clusterId,
         List<MirrorSnapshot> mirrors,
         Map<String, DestinationTopic> existing,
-        Set<Integer> down) {
+        Set<Integer> down,
+        Grantee caller) {
 
     public Side {
         Map<String, DestinationTopic> topics = Map.copyOf(existing);

@@ -246,7 +246,7 @@ public enum CliError {
     SOURCE_DENIED(
             3003,
             "the source of mirror '%s' denied access to the daemons: %s",
-            "correct the credentials in the source profile, or grant its principal DESCRIBE on the topics; then run `mirrorctl check {1:MIRROR}`"),
+            "run `mirrorctl check {1:MIRROR}`, which tests the credentials of the source profile and prints any missing grant"),
     LOGIN_REFUSED(
             3004,
             "authentication with the destination failed: %s",

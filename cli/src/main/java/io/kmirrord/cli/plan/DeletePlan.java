@@ -8,8 +8,8 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  *
  * @param topics the mirror's topics that exist on the destination
  */
-public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
+public record DeletePlan(String mirror, Map<String, DestinationTopic> topics, Grantee caller) {
     /** The loss that the operator must confirm. */
     private static final String FORGETS =
             "discards the offsets at which its topics stopped: a later failback must replicate them in full";
@@ -92,9 +92,9 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
                 .toList();
         if (!hidden.isEmpty()) {
             throw CliError.NOT_AUTHORIZED.withRemedy(
-                    Permission.DESCRIBE_TOPICS.on(hidden.get(0)).advice(Role.OPERATOR, "the destination"),
-                    "cannot check that all partitions are stopped without DESCRIBE permission on "
-                            + Texts.some(hidden));
+                    "run that command for each of these topics, then retry",
+                    "cannot check that all partitions of " + Texts.some(hidden) + " are stopped: "
+                            + caller.needs(Permission.DESCRIBE_TOPICS.on(hidden.get(0))));
         }
         var live = facts.topics().values().stream()
                 .filter(desired -> !isStopped(facts, desired))

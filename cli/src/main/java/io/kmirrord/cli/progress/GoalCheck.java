@@ -12,6 +12,8 @@ import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.Reasons;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateView;
@@ -110,11 +112,11 @@ public final class GoalCheck {
             return Stream.of(PartitionResult.ofTopic(goal.topic(), status, absent));
         }
         if (topic.isHidden() && states.isEmpty()) {
-            return Stream.of(
-                    PartitionResult.ofTopic(
-                            goal.topic(),
-                            GoalStatus.WAITING,
-                            "no state recorded yet; its partitions are unknown because this principal lacks DESCRIBE permission on the topic"));
+            return Stream.of(PartitionResult.ofTopic(
+                    goal.topic(),
+                    GoalStatus.WAITING,
+                    "no state recorded yet; its partitions are unknown because "
+                            + Permission.DESCRIBE_TOPICS.suspicion(Role.OPERATOR)));
         }
         var partitions =
                 topic.isHidden() ? states.lastKey() + 1 : topic.leaders().size();

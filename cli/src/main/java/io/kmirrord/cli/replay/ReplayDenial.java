@@ -4,7 +4,7 @@ package io.kmirrord.cli.replay;
 import io.kmirrord.statemachine.permission.Grant;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Target;
-import io.kmirrord.statetopic.kafka.Denials;
+import io.kmirrord.statetopic.kafka.Login;
 import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.permission.Authorizer;
 import java.util.ArrayList;
@@ -43,7 +43,9 @@ record ReplayDenial(Authorizer authorizer, TargetCluster cluster, String origina
         }
         return needed.isEmpty()
                 ? error.getMessage() + " Grant the recovery role of docs/deploy/security.md on both clusters"
-                : "denied on " + cluster.name() + ": " + Denials.needs(cluster.properties(), Grant.least(needed))
+                : "denied on " + cluster.name() + ": "
+                        + Login.grantee(cluster.properties())
+                                .needs(Grant.least(needed).toArray(Grant[]::new))
                         + ", or run the command as a principal with the recovery role";
     }
 }

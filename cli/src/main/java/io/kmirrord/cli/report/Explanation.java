@@ -2,6 +2,8 @@
 package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.plan.Patterns;
+import io.kmirrord.statemachine.permission.Grantee;
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -37,7 +39,8 @@ public record Explanation(String name, List<MirrorReport> mirrors, List<Finding>
             String name,
             List<MirrorReport> all,
             Map<String, RecordValue.Mirror> definitions,
-            Optional<Set<TopicPartition>> committed) {
+            Optional<Set<TopicPartition>> committed,
+            Grantee caller) {
         var found = all.stream()
                 .map(mirror -> mirror.only(name))
                 .filter(mirror -> !mirror.topics().isEmpty())
@@ -59,7 +62,8 @@ public record Explanation(String name, List<MirrorReport> mirrors, List<Finding>
                     "if " + name + " is a consumer group: "
                             + (committed.isPresent()
                                     ? "no committed offsets were found for mirror topics on the destination"
-                                    : "its offsets on the destination could not be read (this needs DESCRIBE permission on the group and a running group coordinator)")
+                                    : "its offsets on the destination could not be read (its coordinator is down, or "
+                                            + caller.needs(Permission.DESCRIBE_ALL_GROUPS.on(name)) + ")")
                             + ", and no mirror lists it as skipped; to compare offsets with the source, run:",
                     "mirrorctl diff MIRROR --only groups"));
         }

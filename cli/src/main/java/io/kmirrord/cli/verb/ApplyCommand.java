@@ -109,7 +109,7 @@ final class ApplyCommand extends ClusterVerb {
         var rows = new ArrayList<Row>();
         for (var other : others) {
             if (other.topics().isEmpty()) {
-                var plan = new DeletePlan(other.mirror(), Map.of());
+                var plan = new DeletePlan(other.mirror(), Map.of(), destination.caller());
                 rows.add(carryOut(destination, other.mirror(), view -> plan.decide(view, stamp), stamp));
             } else {
                 rows.add(new Row(

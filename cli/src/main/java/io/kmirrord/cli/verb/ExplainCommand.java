@@ -36,7 +36,8 @@ final class ExplainCommand extends ClusterVerb {
                     name,
                     mirrors,
                     destination.read(ExplainCommand::definitions),
-                    destination.committedPartitions(name));
+                    destination.committedPartitions(name),
+                    destination.caller());
             print(explanation);
             destination.warnings().forEach(warning -> note("warning: " + warning));
             return ExitCode.OK;

@@ -14,6 +14,7 @@ import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reverses mirrors between two state topics in memory, whose coordinator follows the rules of a start. */
 final class RoundTripTest {
+    private static final Grantee CALLER = new Grantee("User:ada", true, "east:9092");
     private final Cluster east = new Cluster("east");
     private final Cluster west = new Cluster("west");
     private final Set<String> topics = new TreeSet<>();
@@ -54,7 +56,7 @@ final class RoundTripTest {
             Map<String, DestinationTopic> existing = new HashMap<>();
             topics.forEach(topic -> existing.put(prefix + topic, Samples.facts(topic, 1)));
             existing.keySet().removeAll(deleted);
-            return new Side(name, name + "-id", MirrorSnapshot.of(view, view.mirrors()), existing, Set.of());
+            return new Side(name, name + "-id", MirrorSnapshot.of(view, view.mirrors()), existing, Set.of(), CALLER);
         }
 
         RecordValue.Mirror definition(String mirror) {
@@ -159,8 +161,8 @@ final class RoundTripTest {
     void aReplacedTopicIsNeverToBeDeletedOnTheClusterThatIsStillTheSource() {
         createTwoMirrors();
         Map<String, DestinationTopic> replaced = Map.of("a-1", Samples.facts("another", 1));
-        Side destination = new Side("east", "east-id", east.side().mirrors(), replaced, Set.of());
-        Side source = new Side("west", "west-id", List.of(), replaced, Set.of());
+        Side destination = new Side("east", "east-id", east.side().mirrors(), replaced, Set.of(), CALLER);
+        Side source = new Side("west", "west-id", List.of(), replaced, Set.of(), CALLER);
         assertThat(List.of(
                         Direction.afterSwitchover(destination, west.side(), List.of("a-1")),
                         Direction.afterSwitchover(east.side(), source, List.of("a-1"))))
@@ -175,7 +177,7 @@ final class RoundTripTest {
         createTwoMirrors();
         east.desire("a", "a-1", Desired.STOPPED);
         Side destination = new Side(
-                "east", "east-id", east.side().mirrors(), Map.of("a-1", Samples.facts("another", 1)), Set.of());
+                "east", "east-id", east.side().mirrors(), Map.of("a-1", Samples.facts("another", 1)), Set.of(), CALLER);
         assertThat(Direction.afterSwitchover(destination, west.side(), List.of("a-1"))
                         .leftOut()
                         .get(0)

@@ -372,7 +372,7 @@ final class FailbackCommandTest extends FailedOverClusters {
 
         west.topics.put("orders", DestinationTopic.HIDDEN);
         assertThat(rejected(ExitCode.PERMISSION, "--cluster east failback west"))
-                .contains("DESCRIBE on orders of west");
+                .contains("on west, User:ANONYMOUS needs DESCRIBE on topic orders of the cluster at w:9092");
     }
 
     @Test

@@ -43,6 +43,10 @@ final class HiddenTopicsTest {
 
     @Test
     void aMirrorWhosePartitionsCannotBeCountedIsNotDeleted() {
-        refused(cluster, cluster.run("delete", "west"), CliError.NOT_AUTHORIZED, "DESCRIBE permission on users");
+        refused(
+                cluster,
+                cluster.run("delete", "west"),
+                CliError.NOT_AUTHORIZED,
+                "--add --allow-principal User:ANONYMOUS --operation Describe --topic users");
     }
 }

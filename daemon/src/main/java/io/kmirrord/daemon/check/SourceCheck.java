@@ -191,7 +191,7 @@ final class SourceCheck {
             findings.add(
                     "topics",
                     "the source lists no topic that matches " + String.join(", ", missing),
-                    "correct the name, or grant DESCRIBE on the source topics to the mirror's principal");
+                    "correct the name, or " + Permission.DESCRIBE_TOPICS.hint(Role.MIRROR));
         }
         ClusterMetadata.Topic state = await(connection.client().metadata(TopicSelection.names(stateTopic)))
                 .topic(stateTopic);
@@ -201,8 +201,7 @@ final class SourceCheck {
             findings.add(
                     "topic " + stateTopic,
                     "the source returned " + state.error() + " for the topic",
-                    "grant READ and DESCRIBE_CONFIGS on the topic to the mirror's principal, even if the topic"
-                            + " does not exist yet");
+                    Permission.READ_STATE.hint(Role.MIRROR) + ", even if the topic does not exist yet");
         }
         return tried;
     }
@@ -295,7 +294,11 @@ final class SourceCheck {
                         "some groups cannot be listed: " + String.join("; ", list.problems()),
                         "check the source's brokers, then retry");
             }
-            list.hidden().forEach(entry -> findings.add("groups " + entry, GroupList.HIDDEN, GroupList.HIDDEN_REMEDY));
+            list.hidden()
+                    .forEach(entry -> findings.add(
+                            "groups " + entry,
+                            GroupList.HIDDEN,
+                            Permission.DESCRIBE_GROUPS.hint(Role.MIRROR) + ", or " + GroupList.NARROW));
             if (list.hidden().isEmpty()) {
                 selectedGroups.addAll(scope.of(list));
             }

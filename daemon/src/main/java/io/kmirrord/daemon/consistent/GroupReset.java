@@ -9,6 +9,7 @@ import io.kmirrord.daemon.consistent.journal.Decision;
 import io.kmirrord.daemon.consistent.journal.Scope;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.sync.Denials;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupCommits;
@@ -153,11 +154,16 @@ record GroupReset(
                         throw new NoAnswerException(
                                 "the offsets of group '" + group + "' cannot be committed: " + why.text());
                     });
-            changes.deletions()
-                    .forEach((group, partitions) -> await(
-                            "the offsets of group '" + group + "' cannot be deleted, which requires "
-                                    + Permission.DELETE_GROUPS.on(group).text(),
-                            () -> delete.apply(group, partitions)));
+            changes.deletions().forEach((group, partitions) -> {
+                try {
+                    await(() -> delete.apply(group, partitions));
+                } catch (NoAnswerException e) {
+                    throw new NoAnswerException(
+                            "the offsets of group '" + group + "' cannot be deleted: "
+                                    + Denials.refusal(e.reason(), Permission.DELETE_GROUPS.on(group)),
+                            e.reason());
+                }
+            });
             return Optional.of("the group offsets are being set");
         }
     }

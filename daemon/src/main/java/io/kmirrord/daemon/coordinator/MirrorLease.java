@@ -98,7 +98,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     private final Set<RecordKey.Request> served = new HashSet<>();
 
     MirrorLease(CoordinatorParts parts, String mirror, HeartbeatMonitor heartbeats, Supplier<Clients> clients) {
-        MirrorState state = new MirrorState(parts.topic(), parts.writer(), mirror, parts.nodeId(), parts.nowMs());
+        MirrorState state = parts.state(mirror);
         SourceCalls source = new SourceCalls(parts.source(), state);
         calls = new MirrorCalls(parts, state, source, heartbeats);
         consistent = new ConsistentMirror(calls, clients, this::discoverSoon);

@@ -9,6 +9,7 @@ import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.ConfigChange;
 import io.kmirrord.daemon.sync.configs.ConfigRefusal;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
+import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statetopic.kafka.ClusterBrokers;
 import java.time.Duration;
@@ -25,6 +26,11 @@ import org.apache.kafka.common.TopicPartition;
  * @param source closed with this client
  */
 public record PrefixedAdmin(SourceAdmin source, TopicNames names) implements SourceAdmin {
+    @Override
+    public Grantee grantee() {
+        return source.grantee();
+    }
+
     @Override
     public ClusterConfigs configs() {
         return new Configs(source.configs(), Renaming.ofTopics(names));

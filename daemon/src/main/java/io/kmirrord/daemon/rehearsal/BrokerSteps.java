@@ -10,7 +10,7 @@ import io.kmirrord.statemachine.permission.Scope;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.kafka.BootstrapAddresses;
 import io.kmirrord.statetopic.kafka.ClientSettings;
-import io.kmirrord.statetopic.kafka.Denials;
+import io.kmirrord.statetopic.kafka.Login;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -192,6 +192,6 @@ final class BrokerSteps {
         failures.add(new Failed(
                 RehearsalReason.PERMISSION_MISSING,
                 needed.text(),
-                Denials.needs(config.clientProperties(), List.of(needed))));
+                Login.grantee(config.clientProperties()).needs(needed)));
     }
 }

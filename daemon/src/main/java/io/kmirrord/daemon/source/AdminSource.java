@@ -14,9 +14,12 @@ import io.kmirrord.daemon.sync.groups.AdminGroups;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.protocol.WireException;
+import io.kmirrord.statemachine.permission.Grantee;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statetopic.kafka.AdminBrokers;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.ClusterBrokers;
+import io.kmirrord.statetopic.kafka.Login;
 import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
@@ -57,8 +60,8 @@ public final class AdminSource implements SourceAdmin {
 
     private final Map<String, Object> settings;
     private final Supplier<CompletableFuture<Optional<String>>> greeting;
-    private final ClusterGroups groups = new AdminGroups(GroupType.CONSUMER, this::made);
-    private final ClusterGroups shareGroups = new AdminGroups(GroupType.SHARE, this::made);
+    private final ClusterGroups groups = new AdminGroups(GroupType.CONSUMER, Role.MIRROR, this::made);
+    private final ClusterGroups shareGroups = new AdminGroups(GroupType.SHARE, Role.MIRROR, this::made);
     private final SourceAcls acls;
     private final LongSupplier timeouts;
     private final ClusterConfigs configs = new SourceValues(new AdminConfigs(this::made));
@@ -102,6 +105,11 @@ public final class AdminSource implements SourceAdmin {
 
     private static CompletableFuture<String> clusterId(Admin client) {
         return Answers.future(client.describeCluster().clusterId());
+    }
+
+    @Override
+    public Grantee grantee() {
+        return Login.grantee(settings);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
 import io.kmirrord.daemon.sync.acls.SourceAcls;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
+import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statetopic.kafka.ClusterBrokers;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,9 @@ public interface SourceAdmin extends AutoCloseable {
 
     /** Its ACLs, and this host's policy for them. */
     SourceAcls acls();
+
+    /** Returns the mirror's principal, and the source's address. */
+    Grantee grantee();
 
     /** Requests the cluster id. */
     CompletableFuture<String> clusterId();

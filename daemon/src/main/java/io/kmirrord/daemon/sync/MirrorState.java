@@ -4,15 +4,21 @@ package io.kmirrord.daemon.sync;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.statemachine.permission.Grantee;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateWriter;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * State topic, as the coordinator of one mirror reads and writes it. Calls wait for their response, and fail as {@link Calls} says.
@@ -20,9 +26,43 @@ import java.util.function.LongSupplier;
  *
  * @param nodeId of the local node
  * @param clock wall clock
+ * @param source the daemon's client of the mirror's source, if it has one; does not block
  */
-public record MirrorState(StateTopic topic, StateWriter writer, String mirror, int nodeId, LongSupplier clock) {
+public record MirrorState(
+        StateTopic topic,
+        StateWriter writer,
+        String mirror,
+        int nodeId,
+        LongSupplier clock,
+        Supplier<Optional<Grantee>> source) {
     private static final String UNREADABLE = "the state topic cannot be read";
+
+    /** For work that does not involve the source. */
+    public MirrorState(StateTopic topic, StateWriter writer, String mirror, int nodeId, LongSupplier clock) {
+        this(topic, writer, mirror, nodeId, clock, Optional::empty);
+    }
+
+    /** Returns a message with the names that its author did not know: the daemon's principals, the clusters' addresses, and the mirror. */
+    public String completed(String message) {
+        String text = message.replace(Permission.CHECK, Permission.CHECK.replace("MIRROR", mirror));
+        String named = text.contains(Role.DAEMON.text()) ? Denials.named(text, writer) : text;
+        return named.contains(Role.MIRROR.text())
+                ? source.get()
+                        .map(client -> client.complete(Role.MIRROR, named))
+                        .orElse(named)
+                : named;
+    }
+
+    /** Like the other overload, for each text of an item. */
+    public Skipped completed(Skipped item) {
+        return new Skipped(
+                item.kind(),
+                item.name(),
+                item.reason(),
+                completed(item.text()),
+                item.offsets(),
+                item.clauses() == null ? null : item.clauses().map(this::completed));
+    }
 
     public long nowMs() {
         return clock.getAsLong();

@@ -30,9 +30,7 @@ public record ReportWriter(MirrorState state, String subject) {
      * @param before reports of all daemons, as {@link SyncReports#of} returns them
      */
     public List<StateRecord> records(Map<RecordKey.SyncReport, RecordValue.SyncReport> before, List<Skipped> skipped) {
-        List<Skipped> named = skipped.stream()
-                .map(one -> DaemonsPrincipal.named(one, state.writer()))
-                .toList();
+        List<Skipped> named = skipped.stream().map(state::completed).toList();
         return SyncReports.changes(
                 before, new RecordKey.SyncReport(state.mirror(), subject, state.nodeId()), named, state.nowMs());
     }
@@ -59,7 +57,7 @@ public record ReportWriter(MirrorState state, String subject) {
         return SyncReports.failure(
                 before,
                 new RecordKey.SyncReport(state.mirror(), subject, state.nodeId()),
-                DaemonsPrincipal.named(failure, state.writer()),
+                state.completed(failure),
                 state.nowMs());
     }
 

@@ -7,6 +7,7 @@ import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
 import io.kmirrord.daemon.sync.acls.SourceAcls;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
+import io.kmirrord.statemachine.permission.Grantee;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,6 +33,11 @@ public final class FakeAdmin implements SourceAdmin {
     private final Map<TopicPartition, Set<Long>> transactional = new HashMap<>();
     private final Map<Long, String> transactionalIds = new HashMap<>();
     private CompletableFuture<?> transactionResponses = CompletableFuture.completedFuture(true);
+
+    @Override
+    public Grantee grantee() {
+        return new Grantee("User:mirror", true, "west:9092");
+    }
 
     /** Adds a transactional producer; its id is null if the source does not list it. */
     public synchronized void transactional(TopicPartition partition, long producerId, @Nullable String id) {

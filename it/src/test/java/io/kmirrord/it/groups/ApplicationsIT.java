@@ -17,6 +17,7 @@ import io.kmirrord.it.fixture.Sites;
 import io.kmirrord.it.fixture.TopicSettings;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
@@ -218,7 +219,8 @@ class ApplicationsIT {
         answer(there.admin()
                 .deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(100)))
                 .all());
-        AdminGroups logs = new AdminGroups(GroupType.CONSUMER, () -> CompletableFuture.completedFuture(here.admin()));
+        AdminGroups logs =
+                new AdminGroups(GroupType.CONSUMER, Role.DAEMON, () -> CompletableFuture.completedFuture(here.admin()));
         assertThat(Poll.until(
                         SOON,
                         () -> logs.logStarts(Set.of(partition)).join().starts().equals(Map.of(partition, 100L))))

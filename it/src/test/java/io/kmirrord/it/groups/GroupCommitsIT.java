@@ -17,6 +17,7 @@ import io.kmirrord.daemon.sync.groups.ProducerCommits;
 import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Sites;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
@@ -260,6 +261,6 @@ class GroupCommitsIT {
 
     private static AdminGroups groups() {
         Admin admin = places.admin();
-        return new AdminGroups(GroupType.CONSUMER, () -> CompletableFuture.completedFuture(admin));
+        return new AdminGroups(GroupType.CONSUMER, Role.DAEMON, () -> CompletableFuture.completedFuture(admin));
     }
 }

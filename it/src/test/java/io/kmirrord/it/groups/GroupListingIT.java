@@ -12,6 +12,7 @@ import io.kmirrord.daemon.sync.groups.TruncatedReaders.Reader;
 import io.kmirrord.it.fixture.AclTable;
 import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.GroupSettings;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
@@ -125,7 +126,7 @@ class GroupListingIT {
     }
 
     private static AdminGroups groups(Admin admin, GroupType type) {
-        return new AdminGroups(type, () -> CompletableFuture.completedFuture(admin));
+        return new AdminGroups(type, Role.DAEMON, () -> CompletableFuture.completedFuture(admin));
     }
 
     private static AclBinding denied(ResourceType type, String name) {

@@ -13,6 +13,7 @@ import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Sites;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
 import java.lang.management.ManagementFactory;
@@ -101,8 +102,8 @@ final class ManyGroupsIT {
     }
 
     private static long countAt(Places cluster, Set<String> groups, long offset) {
-        AdminGroups reader =
-                new AdminGroups(GroupType.CONSUMER, () -> CompletableFuture.completedFuture(cluster.admin()));
+        AdminGroups reader = new AdminGroups(
+                GroupType.CONSUMER, Role.DAEMON, () -> CompletableFuture.completedFuture(cluster.admin()));
         return reader.offsets(groups).join().offsets().values().stream()
                 .flatMap(offsets -> offsets.values().stream())
                 .mapToLong(CommittedOffset::offset)

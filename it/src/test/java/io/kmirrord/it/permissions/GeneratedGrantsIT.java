@@ -218,6 +218,34 @@ final class GeneratedGrantsIT {
     }
 
     @Test
+    @Order(3)
+    void theNoteOfADeniedSyncHasTheWholeGrant() throws IOException {
+        for (SecuredDestination site : List.of(west, east)) {
+            String user = site == west ? MIRROR : DAEMONS;
+            AclOperation operation = site == west ? AclOperation.DESCRIBE_CONFIGS : AclOperation.ALTER_CONFIGS;
+            List<AclBinding> removed = onTopicsAndGroups(user).stream()
+                    .filter(acl -> acl.pattern().resourceType() == ResourceType.TOPIC
+                            && acl.entry().operation() == operation)
+                    .toList();
+            String grant = Permission.DESCRIBE_TOPIC_CONFIGS
+                    .on(TOPIC)
+                    .command(site.cluster().bootstrapServers(), "User:" + user);
+            change(site, false, removed);
+            try {
+                soon().untilAsserted(() -> {
+                    as(OPERATOR, "east sync west");
+                    assertThat(as(OPERATOR, "east describe west --all").out())
+                            .containsIgnoringWhitespaces("principal User:" + user + " on the")
+                            .containsIgnoringWhitespaces(grant);
+                });
+            } finally {
+                change(site, true, removed);
+            }
+        }
+        run(ExitCode.OK, "east sync west");
+    }
+
+    @Test
     @Order(4)
     void theGrantsOfAConsistentFailoverAreNamedOnceItIsEnabled() throws IOException {
         Scope scope = Scope.of(List.of(), List.of(".*"), Set.of(Feature.CONSISTENT_FAILOVER));

@@ -110,17 +110,25 @@ final class ReadinessIT {
                         "drill:",
                         "quotas:");
         assertThat(first.lines()).hasSizeLessThan(40);
+        requireInTheGuide(first);
         soon().untilAsserted(() ->
                 assertThat(run("mirrorctl --cluster east describe west")).contains("Not ready for a disaster"));
         soon().until(() -> openItems() == 9);
         follow(first);
-        soon().untilAsserted(() -> assertThat(run("mirrorctl --cluster east check west --strict"))
-                .contains("ok: 7 topics, 1 broker", "Ready for a disaster: 22 ready"));
+        soon().untilAsserted(() -> requireInTheGuide(run("mirrorctl --cluster east check west --strict")));
         soon().untilAsserted(() ->
                 assertThat(run("mirrorctl --cluster east describe west")).doesNotContain("Not ready for a disaster"));
         assertThat(openItems()).isZero();
         requireWarningsAboutAGap();
         return printed(first, "use `(.*?)` in a disaster").get(0);
+    }
+
+    private static void requireInTheGuide(String report) throws IOException {
+        List<String> counts = printed(report, "(?m)^(.* for a disaster: .*|Ready: .*)");
+        assertThat(Files.readAllLines(Path.of("..", "docs", "start", "prepare.md")))
+                .as(report)
+                .containsAll(counts);
+        assertThat(report).contains("ok: 7 topics, 1 broker");
     }
 
     /** The store's changelog is compacted and has one partition, so it also looks like a state log. */

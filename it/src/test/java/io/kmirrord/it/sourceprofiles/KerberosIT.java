@@ -3,6 +3,8 @@ package io.kmirrord.it.sourceprofiles;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.bridge.files.OperatorFiles;
+import io.kmirrord.daemon.config.DaemonConfig;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Equality;
 import io.kmirrord.it.fixture.MirrorFixture;
@@ -10,19 +12,23 @@ import io.kmirrord.it.fixture.Records;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.security.CertificateAuthority;
 import io.kmirrord.testkit.security.KerberosRealm;
 import io.kmirrord.testkit.security.SecuredListeners;
 import io.kmirrord.testkit.security.SecuredListeners.Listener;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -109,7 +115,7 @@ class KerberosIT {
     }
 
     @Test
-    void aMirrorWithAKeytabReplicatesByteForByteAndFailsOver() {
+    void aMirrorWithAKeytabReplicatesByteForByteAndFailsOver() throws Exception {
         MirrorFixture fixture = MirrorFixture.start(
                 CLUSTERS,
                 "destination",
@@ -132,5 +138,48 @@ class KerberosIT {
             assertThat(failover.exitCode()).as(failover.err()).isZero();
             mirror.mirrors().awaitState(name, name, 2, StateName.STOPPED, SOON);
         }
+        requireThatTheFilesOfSetupAuthenticate(fixture.destination(), keytab);
+    }
+
+    /** The administrator has a keytab of its own, and every role is the existing principal {@code daemon}. */
+    private static void requireThatTheFilesOfSetupAuthenticate(KafkaCluster destination, Path keytab) throws Exception {
+        Path dir = Files.createDirectories(CLUSTERS.dir().resolve("setup"));
+        // The JVM can have cached the unreachable KDC of another test.
+        String login = realm.login("administrator").replace(";", " refreshKrb5Config=true;");
+        Path administrator = Files.writeString(
+                dir.resolve("admin.properties"), """
+                bootstrap.servers=%s
+                security.protocol=SASL_PLAINTEXT
+                sasl.kerberos.service.name=kafka
+                sasl.jaas.config=%s
+                """.formatted(listeners.address(Listener.SASL), login));
+        List<String> arguments = new ArrayList<>(
+                List.of("--cluster east setup --peer west --topics open --offset-gap 0".split(" ", -1)));
+        arguments.addAll(List.of(
+                "--bootstrap-server",
+                destination.bootstrapServers(),
+                "--peer-config",
+                administrator.toString(),
+                "--out",
+                dir.resolve("site").toString()));
+        List.of("daemon", "mirror", "operator", "recovery")
+                .forEach(role -> arguments.addAll(List.of("--principal", "west." + role + "=User:daemon")));
+        Console setup = Console.in(Map.of("HOME", dir.toString()), arguments.toArray(String[]::new));
+        assertThat(setup.out()).as(setup.err()).contains("west-daemon.keytab: the keytab of User:daemon");
+
+        try (ProfileClients clients = new ProfileClients(dir.resolve("node"));
+                Admin daemon =
+                        RoutedClients.admin(DaemonConfig.of(installed(dir.resolve("site/west/main.properties"), keytab))
+                                .destination()
+                                .client())) {
+            clients.requireLetIn(
+                    clients.profile("west", installed(dir.resolve("site/east/sources/west.properties"), keytab)));
+            assertThat(daemon.describeCluster().nodes().get()).hasSize(1);
+        }
+    }
+
+    private static Map<String, String> installed(Path generated, Path keytab) throws IOException {
+        return OperatorFiles.properties(
+                Files.readString(generated).replaceAll("/etc/kmirrord/secrets/[a-z-]+[.]keytab", keytab.toString()));
     }
 }

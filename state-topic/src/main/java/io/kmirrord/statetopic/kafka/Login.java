@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.kafka;
 
+import io.kmirrord.statemachine.permission.Grantee;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -18,6 +19,14 @@ public final class Login {
             Pattern.compile("([\\w.]++)\\s*=\\s*(\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*+'|[^\\s;]++)");
 
     private Login() {}
+
+    /** Returns a client with its current credentials, as authorization errors name it. */
+    public static Grantee grantee(Map<String, Object> client) {
+        Map<String, Object> current = LiveCredentials.current(client);
+        Optional<String> certain = certainPrincipal(current);
+        return new Grantee(
+                certain.orElseGet(() -> principal(current)), certain.isPresent(), text(current, "bootstrap.servers"));
+    }
 
     /**
      * Returns the principal for messages, such as {@code User:alice}.

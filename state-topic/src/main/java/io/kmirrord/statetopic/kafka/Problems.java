@@ -5,7 +5,6 @@ import io.kmirrord.statemachine.permission.Grant;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateTopicException.Reason;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -48,7 +47,8 @@ public final class Problems {
             return new StateTopicException(
                     Reason.NOT_AUTHORIZED,
                     what + ": " + text(cause) + " "
-                            + needed.map(grant -> Denials.needs(config.clientProperties(), List.of(grant)))
+                            + needed.map(grant -> Login.grantee(config.clientProperties())
+                                            .needs(grant))
                                     .orElseGet(() -> Login.principal(LiveCredentials.current(config.clientProperties()))
                                             + " lacks a permission on the cluster at " + config.bootstrapServers()
                                             + "; see the brokers' authorizer log"),

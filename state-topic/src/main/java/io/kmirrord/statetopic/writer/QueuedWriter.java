@@ -3,6 +3,7 @@ package io.kmirrord.statetopic.writer;
 
 import io.kmirrord.statemachine.codec.StateCodec;
 import io.kmirrord.statemachine.decision.RetryPolicy;
+import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateTopic;
@@ -11,7 +12,6 @@ import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateTopicException.Reason;
 import io.kmirrord.statetopic.StateWriter;
 import io.kmirrord.statetopic.kafka.ClientSettings;
-import io.kmirrord.statetopic.kafka.LiveCredentials;
 import io.kmirrord.statetopic.kafka.Login;
 import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.kafka.RoutedClients;
@@ -102,13 +102,8 @@ public final class QueuedWriter implements StateWriter {
     }
 
     @Override
-    public String principal() {
-        return Login.principal(LiveCredentials.current(client));
-    }
-
-    @Override
-    public Optional<String> certainPrincipal() {
-        return Login.certainPrincipal(LiveCredentials.current(client));
+    public Optional<Grantee> grantee() {
+        return Optional.of(Login.grantee(client));
     }
 
     @Override

@@ -289,7 +289,7 @@ public enum FindingCode {
             Name.CODE,
             Text.SHORT,
             "the ISR or min.insync.replicas could not be read",
-            "use a principal with DESCRIBE and DESCRIBE_CONFIGS permission on the topics"),
+            "run `mirrorctl check MIRROR`, which prints any grant that you lack"),
     SYNC_UNKNOWN(
             Health.UNKNOWN,
             MoveRule.STALE,

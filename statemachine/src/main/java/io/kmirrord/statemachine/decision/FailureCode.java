@@ -31,7 +31,7 @@ public enum FailureCode {
     SOURCE_UNAUTHORIZED(
             true,
             "the mirror's principal may not read the source topic",
-            "grant the mirror's principal READ and DESCRIBE on the source topic, or check its credentials"),
+            "run `mirrorctl check MIRROR`, which prints the missing grant"),
     SOURCE_UNSUPPORTED(
             true, "the source's Kafka version is too old", "upgrade the source brokers to Kafka 2.1 or later"),
     /** The source responded with an error that neither a retry nor new metadata resolves, and that has no code of its own. */
@@ -84,7 +84,7 @@ public enum FailureCode {
     POSITION_UNREADABLE(
             true,
             "the source's state topic cannot be read",
-            "grant the mirror's principal READ on the source's state topic"),
+            "check the leaders of that topic, and run `mirrorctl check MIRROR`, which prints any missing grant"),
     CUT_OVER_LIMIT(
             false,
             "the destination has more records to truncate than the mirror allows",

@@ -21,6 +21,10 @@ public record Grant(Resource resource, Set<Operation> operations) {
     /** The shell variable for the client properties file of a principal that can change ACLs. */
     public static final String ADMIN_CONFIG = "ADMIN_CONFIG";
 
+    static final String TOOL = "kafka-acls.sh";
+    static final String ADD = " --add ";
+    static final String PRINCIPAL = "--allow-principal ";
+
     public Grant {
         operations = Collections.unmodifiableSet(EnumSet.copyOf(operations));
     }
@@ -88,28 +92,31 @@ public record Grant(Resource resource, Set<Operation> operations) {
      * @param principal a shell word, such as a {@link Role#placeholder}
      */
     public String command(String bootstrapServers, String principal) {
-        return "kafka-acls.sh --bootstrap-server " + Commands.word(bootstrapServers) + " --command-config \"${"
-                + ADMIN_CONFIG + ":?}\" --add " + optionsFor(principal);
+        return tool(bootstrapServers) + ADD + optionsFor(principal);
+    }
+
+    static String tool(String bootstrapServers) {
+        return TOOL + " --bootstrap-server " + Commands.word(bootstrapServers) + " --command-config \"${" + ADMIN_CONFIG
+                + ":?}\"";
     }
 
     /**
-     * Returns advice for a message whose author knows neither the principal nor the cluster's address. The command has the role's
-     * placeholder, and lacks the connection options.
+     * Returns advice for a message whose author knows neither the principal nor the cluster's address. {@link Grantee#complete} adds both.
      *
      * @param cluster its name, or a phrase such as {@code the source}
      */
     public String advice(Role role, String cluster) {
-        return "grant " + text() + " to " + role.text() + " on " + cluster + " with `kafka-acls.sh --add "
-                + options(role) + "`";
+        return "grant " + text() + " to " + role.text() + " on " + cluster + " with `" + TOOL + ADD + options(role)
+                + "`";
     }
 
     /** Like the other overload, for the roles of a daemon: MIRROR on the source, and DAEMON on the destination. */
     public String advice(Role role) {
-        return advice(role, role == Role.MIRROR ? "the source" : "the destination");
+        return advice(role, role.cluster());
     }
 
     private String optionsFor(String word) {
-        return "--allow-principal " + word
+        return PRINCIPAL + word
                 + operations.stream()
                         .map(operation -> " --operation " + operation.word())
                         .collect(Collectors.joining())

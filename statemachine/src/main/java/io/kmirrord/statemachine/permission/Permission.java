@@ -175,6 +175,9 @@ public enum Permission {
             Target.CLUSTER,
             new Use(MIRROR, ON_DEMAND, "comparing leader epochs on a source before Kafka 2.3"));
 
+    /** Advice for a message that lacks the name of a resource, or the certainty that a permission is missing. */
+    public static final String CHECK = "`mirrorctl check MIRROR` prints any missing grant";
+
     /**
      * A role's need for a permission.
      *
@@ -236,6 +239,17 @@ public enum Permission {
     /** Returns advice without any name, such as {@code grant READ on the topic to the mirror's principal}. */
     public String hint(Role role) {
         return "grant " + operation + " on the " + target.type().word(' ') + " to " + role.text();
+    }
+
+    /** Returns advice for a permission that may be missing on many topics or groups. */
+    public String hints(Role role) {
+        return "grant " + operation + " on the " + target.type().word(' ') + "s to " + role.text() + " on "
+                + role.cluster() + " (" + CHECK + ")";
+    }
+
+    /** Returns one possible cause of an absence, because Kafka omits from its lists what a principal may not describe. */
+    public String suspicion(Role role) {
+        return role.text() + " lacks " + operation + " on the " + target.type().word(' ');
     }
 
     /** Returns this permission, whose target must be the cluster. */

@@ -25,6 +25,11 @@ public enum Role {
         return text;
     }
 
+    /** Returns the cluster on which a daemon has this role. */
+    String cluster() {
+        return this == MIRROR ? "the source" : "the destination";
+    }
+
     /** Returns a shell word for a principal that is not certain. The shell rejects the command until the variable is set. */
     public String placeholder() {
         return "\"${" + variable() + ":?}\"";

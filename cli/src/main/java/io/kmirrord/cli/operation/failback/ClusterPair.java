@@ -123,8 +123,13 @@ public final class ClusterPair implements AutoCloseable {
     }
 
     private static Side side(PairedCluster cluster, List<MirrorSnapshot> mirrors, Set<String> topics) {
-        return cluster.look(lookup ->
-                new Side(cluster.name(), lookup.clusterId(), mirrors, lookup.describe(topics), lookup.fencedBrokers()));
+        return cluster.look(lookup -> new Side(
+                cluster.name(),
+                lookup.clusterId(),
+                mirrors,
+                lookup.describe(topics),
+                lookup.fencedBrokers(),
+                cluster.caller()));
     }
 
     /**

@@ -10,6 +10,8 @@ import io.kmirrord.cli.operation.Endpoint;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.PermissionCheck;
 import io.kmirrord.cli.plan.CheckPlan;
+import io.kmirrord.statemachine.permission.Grantee;
+import io.kmirrord.statetopic.kafka.Login;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +34,11 @@ public final class PairedCluster implements AutoCloseable {
 
     public String name() {
         return endpoint.name().orElseThrow();
+    }
+
+    /** Returns the caller's principal on this cluster. */
+    public Grantee caller() {
+        return Login.grantee(endpoint.config().clientProperties());
     }
 
     /** Returns a check of the permissions with which this cluster can mirror the topics of another. */

@@ -6,6 +6,7 @@ import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.plan.OffsetGapPlan;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.settings.MarkSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
@@ -49,9 +50,10 @@ final class GapWarnings {
         }
         if (!unread.isEmpty()) {
             warnings.add("the configs of " + Texts.some(unread)
-                    + " cannot be read, which requires DESCRIBE_CONFIGS. A topic with one"
+                    + " cannot be read. A topic with one"
                     + " partition that is compacted or retained for years gets no offset gap unless "
-                    + GapConflicts.STATE_LOGS + "=false");
+                    + GapConflicts.STATE_LOGS + "=false. To read them, "
+                    + destination.caller().needs(Permission.DESCRIBE_TOPIC_CONFIGS.on(unread.get(0))));
         }
         return warnings;
     }

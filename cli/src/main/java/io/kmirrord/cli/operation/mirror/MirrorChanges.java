@@ -96,7 +96,7 @@ public record MirrorChanges(Invocation call, ChangeMode change) {
         Stamp stamp = call.stamp();
         var names = destination.readToEnd(
                 view -> MirrorSnapshot.of(view, call.mirror()).topics().keySet());
-        var plan = new DeletePlan(call.mirror(), destination.topics(names));
+        var plan = new DeletePlan(call.mirror(), destination.topics(names), destination.caller());
         if (!change.dryRun()) {
             String effect = destination.readToEnd(plan::effect);
             consent.ask(call, "delete", destination, effect);

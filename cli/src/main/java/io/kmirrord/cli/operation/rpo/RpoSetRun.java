@@ -20,6 +20,7 @@ import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.cli.rpo.SourceLimits;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RpoLimit;
@@ -404,12 +405,16 @@ public final class RpoSetRun extends RpoRun {
         Set<String> partitions = new TreeSet<>();
         for (String name : names) {
             DestinationTopic topic = found.get(facts.sourceName(name));
+            if (topic != null && topic.isHidden()) {
+                throw new FailedException("on the source, "
+                        + pair.peer().caller().needs(Permission.DESCRIBE_TOPICS.on(facts.sourceName(name))));
+            }
             if (topic == null
                     || !topic.topicId()
                             .equals(Objects.requireNonNull(facts.topics().get(name))
                                     .topicId())) {
-                throw new FailedException("on the source, topic " + facts.sourceName(name)
-                        + " is missing, has another topic id, or needs DESCRIBE permission");
+                throw new FailedException(
+                        "on the source, topic " + facts.sourceName(name) + " is missing, or has another topic id");
             }
             IntStream.range(0, topic.leaders().size()).forEach(number -> partitions.add(name + "-" + number));
         }

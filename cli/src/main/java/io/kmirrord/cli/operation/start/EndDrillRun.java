@@ -24,6 +24,8 @@ import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.SourceEnd;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Resource;
 import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.NameList;
@@ -207,9 +209,13 @@ public record EndDrillRun(
             return List.of();
         }
         return List.of(
-                "warning: the active groups cannot be listed, which needs their coordinators and DESCRIBE on the cluster and"
-                        + " the groups; restart any consumer of " + Texts.some(plan.stopped())
-                        + " afterwards, because it could skip or reread records");
+                "warning: the active groups cannot be listed; restart any consumer of " + Texts.some(plan.stopped())
+                        + " afterwards, because it could skip or reread records. If their coordinators are running, "
+                        + destination
+                                .caller()
+                                .needs(
+                                        Permission.DESCRIBE_ALL_GROUPS.on(Resource.WILDCARD),
+                                        Permission.DESCRIBE_CLUSTER.onCluster()));
     }
 
     private StartRun newRun(Destination destination) {

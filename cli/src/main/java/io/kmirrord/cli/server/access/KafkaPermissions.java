@@ -3,7 +3,10 @@ package io.kmirrord.cli.server.access;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
+import io.kmirrord.statemachine.permission.Grantee;
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.kafka.Login;
 import io.kmirrord.statetopic.kafka.RoutedClients;
 import java.time.Duration;
 import java.util.Collection;
@@ -88,7 +91,7 @@ public final class KafkaPermissions implements Permissions {
             if (!certificate) {
                 requireNoCertificateNeeded(cluster.clientProperties());
             }
-            return own.aclWarnings();
+            return own.aclWarnings(Login.grantee(cluster.clientProperties()));
         }
     }
 
@@ -110,14 +113,14 @@ public final class KafkaPermissions implements Permissions {
         }
     }
 
-    private List<String> aclWarnings() {
+    private List<String> aclWarnings(Grantee server) {
         KafkaFuture<Collection<AclBinding>> acls = admin.describeAcls(PROBE).values();
         return passes(acls, ClusterAuthorizationException.class, Set.of())
                 ? BroadAcls.of(value(acls))
-                : List.of(
-                        "Warning: cannot check for ACLs that grant every mirror, because the server's principal lacks DESCRIBE on the"
-                                + " cluster. List them with: kafka-acls.sh --list --resource-pattern-type match --topic "
-                                + Permissions.resource(""));
+                : List.of("Warning: cannot check for ACLs that grant every mirror, because the server's principal "
+                        + server.needs(Permission.DESCRIBE_CLUSTER.onCluster())
+                        + ". List them with: kafka-acls.sh --list --resource-pattern-type match --topic "
+                        + Permissions.resource(""));
     }
 
     /** Implements {@link Permissions.Source}; see {@link #requireServable} for {@code certificate}. */

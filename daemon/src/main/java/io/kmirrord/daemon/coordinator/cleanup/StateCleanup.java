@@ -77,7 +77,7 @@ public final class StateCleanup {
     }
 
     private MirrorState state(String mirror) {
-        return new MirrorState(parts.topic(), parts.writer(), mirror, parts.nodeId(), parts.nowMs());
+        return parts.state(mirror);
     }
 
     private Absence absence(String mirror, ObsoleteRecords records) {

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.coordinator.job;
 
 import io.kmirrord.daemon.controller.ControllerCalls;
 import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
 import io.kmirrord.daemon.sync.acls.ClusterAcls;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
@@ -13,6 +14,7 @@ import io.kmirrord.protocol.Backoff;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateWriter;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 
@@ -54,6 +56,21 @@ public record CoordinatorParts(
         Backoff backoff,
         LongSupplier nowMs,
         LongSupplier nanos) {
+
+    /** Returns the state of one mirror. */
+    public MirrorState state(String mirror) {
+        // A daemon that has no client of the source cannot have been denied by it.
+        return new MirrorState(
+                topic,
+                writer,
+                mirror,
+                nodeId,
+                nowMs,
+                () -> source.admin(mirror)
+                        .thenApply(admin -> Optional.of(admin.grantee()))
+                        .exceptionally(unconnected -> Optional.empty())
+                        .getNow(Optional.empty()));
+    }
 
     /**
      * Intervals.

@@ -6,7 +6,6 @@ import static io.kmirrord.daemon.shard.Calls.await;
 import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatMonitor;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
-import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.daemon.sync.TieredSupport;
 import io.kmirrord.statemachine.RefusalCode;
@@ -64,11 +63,7 @@ public record MirrorCalls(
     /** Writes the outcome of a request, and fills in the node and time. */
     public void answer(RecordKey.Request key, RecordValue.Outcome outcome) {
         RecordValue.Outcome own = new RecordValue.Outcome(
-                outcome.done(),
-                DaemonsPrincipal.named(outcome.message(), state.writer()),
-                state.nodeId(),
-                nowMs(),
-                outcome.details());
+                outcome.done(), state.completed(outcome.message()), state.nodeId(), nowMs(), outcome.details());
         try {
             state.write(List.of(new StateRecord(new RecordKey.RequestOutcome(mirror(), key.requestId()), own)));
         } catch (NoAnswerException e) {

@@ -24,6 +24,7 @@ import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
 import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.brokers.BrokerConfig;
 import io.kmirrord.statemachine.permission.Grant;
+import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
@@ -202,7 +203,7 @@ final class Reads {
     Optional<String> principal(Place place) {
         return place == Place.SOURCE
                 ? sourceAdmin().accounts().ownUser().map(user -> "User:" + user)
-                : Optional.of(calls.parts().writer().principal()).filter(name -> name.startsWith("User:"));
+                : calls.parts().writer().grantee().map(Grantee::name).filter(name -> name.startsWith("User:"));
     }
 
     /** Returns the running topics that the destination has. */

@@ -6,7 +6,6 @@ import io.kmirrord.daemon.coordinator.job.NameConflicts;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.coordinator.topics.StartScope;
 import io.kmirrord.daemon.source.SourceListing;
-import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import io.kmirrord.daemon.sync.acls.AclSync;
 import io.kmirrord.daemon.sync.diff.Part;
 import io.kmirrord.daemon.sync.diff.Reading;
@@ -153,8 +152,16 @@ public record DiffJob(
         unread.replaceAll(one -> new Unread(
                 one.subject(),
                 one.side(),
-                one.text(),
-                DaemonsPrincipal.named(one.remedy(), calls.parts().writer())));
+                calls.state().completed(one.text()),
+                calls.state().completed(one.remedy())));
+        differences.replaceAll(one -> new Difference(
+                one.subject(),
+                one.name(),
+                one.kind(),
+                one.source(),
+                one.destination(),
+                calls.state().completed(one.note()),
+                one.intended()));
         DiffAnswer found = new DiffAnswer(subjects, differences, unread, Map.of());
         return DiffOutcome.done(found, CODEC.encode(found));
     }

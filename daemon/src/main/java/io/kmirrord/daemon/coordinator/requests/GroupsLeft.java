@@ -117,6 +117,10 @@ final class GroupsLeft {
         } catch (SettingsException | IllegalArgumentException e) {
             obstacles.add(Obstacle.lasting(Cause.BAD_SETTINGS, "the mirror's settings are invalid: " + e.getMessage()));
         }
+        List<Obstacle> found = obstacles();
+        obstacles.clear();
+        found.forEach(one -> obstacles.add(
+                new Obstacle(one.kind(), one.cause(), calls.state().completed(one.text()))));
     }
 
     List<Obstacle> obstacles() {

@@ -13,6 +13,8 @@ import io.kmirrord.daemon.sync.groups.LogRange;
 import io.kmirrord.daemon.sync.groups.LogRanges;
 import io.kmirrord.daemon.sync.groups.LogStarts;
 import io.kmirrord.statemachine.RefusalCode;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.Skipped;
@@ -143,9 +145,15 @@ final class SurveyedTopics {
         if (topic == null) {
             RefusalCode code =
                     source.notAllowed().contains(name) ? RefusalCode.TOPIC_NOT_ALLOWED : RefusalCode.NO_TOPIC;
-            String why = source.unavailable()
-                    .getOrDefault(name, "it was deleted, or the mirror's principal lacks DESCRIBE on it");
-            return skipped(name, code.name(), "cannot be read on the source: " + why, "");
+            String why = source.unavailable().get(name);
+            return why == null
+                    ? skipped(
+                            name,
+                            code.name(),
+                            "cannot be read on the source: it was deleted, or "
+                                    + Permission.DESCRIBE_TOPICS.suspicion(Role.MIRROR),
+                            Permission.CHECK)
+                    : skipped(name, code.name(), "cannot be read on the source: " + why, "");
         }
         return own == null ? notStarted(name) : null;
     }

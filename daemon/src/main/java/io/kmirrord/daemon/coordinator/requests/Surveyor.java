@@ -20,6 +20,7 @@ import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,19 @@ public record Surveyor(MirrorCalls calls, Supplier<CompletableFuture<DiscoveryJo
                 "cannot describe the destination's topics",
                 () -> calls.parts().destination().describe(mirrored.keySet()));
         return new Surveyed(
-                topics.survey(offsets, described, destinationOffsets(mirrored, described), calls.nowMs()), facts);
+                completed(topics.survey(offsets, described, destinationOffsets(mirrored, described), calls.nowMs())),
+                facts);
+    }
+
+    private SourceSurvey completed(SourceSurvey survey) {
+        Map<String, SourceSurvey.Topic> topics = new HashMap<>(survey.topics());
+        topics.replaceAll((name, topic) -> new SourceSurvey.Topic(
+                topic.id(),
+                topic.matching(),
+                topic.partitions(),
+                topic.skipped() == null ? null : calls.state().completed(topic.skipped()),
+                calls.state().completed(topic.unread())));
+        return new SourceSurvey(topics, survey.atMs());
     }
 
     /** Returns null if discovery fails or does not complete in time. */

@@ -5,6 +5,8 @@ import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.Printable;
@@ -97,8 +99,8 @@ final class TransactionalIds {
                 .filter(producer -> !ids.containsKey(producer))
                 .count();
         if (unnamed > 0) {
-            parts.add("unknown for " + Plural.of(unnamed, "producer id")
-                    + " (no longer in use, or the mirror's principal lacks DESCRIBE on the transactional id)");
+            parts.add("unknown for " + Plural.of(unnamed, "producer id") + " (no longer in use, or "
+                    + Permission.DESCRIBE_ALL_TRANSACTIONS.suspicion(Role.MIRROR) + ")");
         }
         return String.join("; ", parts);
     }

@@ -8,6 +8,8 @@ import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.RefusalCode;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
@@ -149,9 +151,9 @@ record DiscoveryPlan(
         return Refusal.topic(
                         RefusalCode.NO_TOPIC,
                         topic,
-                        "is not listed by the source: it was deleted, or the mirror's principal lacks DESCRIBE on"
-                                + " it")
-                .advising("grant that permission, or stop the topic");
+                        "is not listed by the source: it was deleted, or "
+                                + Permission.DESCRIBE_TOPICS.suspicion(Role.MIRROR))
+                .advising(Permission.CHECK + "; if there is none, stop the topic");
     }
 
     private static Refusal paused(String mirror, String topic) {

@@ -10,7 +10,7 @@ import io.kmirrord.daemon.coordinator.job.NodeCheck;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
-import io.kmirrord.daemon.sync.DaemonsPrincipal;
+import io.kmirrord.daemon.sync.Denials;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.settings.MirrorSettings;
@@ -121,7 +121,7 @@ record DiscoveryWrites(
             }
             return check instanceof NodeCheck.Fine ? null : notYet;
         } catch (NoAnswerException e) {
-            return notYet + ": " + DaemonsPrincipal.refusal(e.reason(), Permission.DESCRIBE_CLUSTER.onCluster());
+            return notYet + ": " + Denials.refusal(e.reason(), Permission.DESCRIBE_CLUSTER.onCluster());
         }
     }
 
@@ -146,8 +146,7 @@ record DiscoveryWrites(
                                 topic,
                                 new Clauses(
                                         "cannot increase the partition count to " + partitions + ": "
-                                                + DaemonsPrincipal.refusal(
-                                                        e.reason(), Permission.ALTER_TOPICS.on(topic)),
+                                                + Denials.refusal(e.reason(), Permission.ALTER_TOPICS.on(topic)),
                                         "")));
             }
         });

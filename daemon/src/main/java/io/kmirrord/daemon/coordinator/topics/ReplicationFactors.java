@@ -5,7 +5,7 @@ import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
-import io.kmirrord.daemon.sync.DaemonsPrincipal;
+import io.kmirrord.daemon.sync.Denials;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.statemachine.permission.Permission;
 import java.util.HashMap;
@@ -54,8 +54,8 @@ public final class ReplicationFactors {
             LOG.warn(
                     "mirror {}: new topics get the destination's default.replication.factor, which cannot be read: {}",
                     calls.mirror(),
-                    DaemonsPrincipal.named(
-                            DaemonsPrincipal.refusal(e.reason(), Permission.DESCRIBE_CLUSTER_CONFIGS.onCluster()),
+                    Denials.named(
+                            Denials.refusal(e.reason(), Permission.DESCRIBE_CLUSTER_CONFIGS.onCluster()),
                             calls.parts().writer()));
             return OptionalInt.empty();
         }

@@ -15,7 +15,6 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;
 import io.kmirrord.daemon.source.SourceTopic;
-import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.RefusalCode;
@@ -62,7 +61,13 @@ public final class StartCheck {
             DaemonRequest.CheckRequest request,
             SourceListing listing,
             SourceAdmin admin) {
-        MirrorState state = new MirrorState(parts.topic(), parts.writer(), key.mirror(), parts.nodeId(), parts.nowMs());
+        MirrorState state = new MirrorState(
+                parts.topic(),
+                parts.writer(),
+                key.mirror(),
+                parts.nodeId(),
+                parts.nowMs(),
+                () -> Optional.of(admin.grantee()));
         SourceCalls source = new SourceCalls(new CheckedSource(listing, admin, parts.source()), state);
         RecordValue.Mirror proposed =
                 Editions.created(request.config(), request.includes(), request.excludes(), 0, state.nowMs());
@@ -114,8 +119,7 @@ public final class StartCheck {
     }
 
     private CheckOutcome.Start rejected(String code, String why) {
-        return new CheckOutcome.Rejected(
-                code, DaemonsPrincipal.named(why, calls.state().writer()));
+        return new CheckOutcome.Rejected(code, calls.state().completed(why));
     }
 
     private RecordValue.Outcome preview() {

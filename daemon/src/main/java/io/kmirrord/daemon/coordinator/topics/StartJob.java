@@ -15,7 +15,7 @@ import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
-import io.kmirrord.daemon.sync.DaemonsPrincipal;
+import io.kmirrord.daemon.sync.Denials;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.RaisedRetention;
 import io.kmirrord.statemachine.RefusalCode;
@@ -254,7 +254,7 @@ public final class StartJob {
                 throw new RefusedException(
                         RefusalCode.DESTINATION_UNAUTHORIZED,
                         "cannot list the destination's nodes: "
-                                + DaemonsPrincipal.refusal(e.reason(), Permission.DESCRIBE_CLUSTER.onCluster()));
+                                + Denials.refusal(e.reason(), Permission.DESCRIBE_CLUSTER.onCluster()));
             }
             throw e;
         }

@@ -6,6 +6,8 @@ import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.RefusalCode;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -161,9 +163,11 @@ public final class StartScope {
                 missing.put(
                         name,
                         Refusal.topic(
-                                RefusalCode.NO_TOPIC,
-                                name,
-                                "does not exist on the source, or the mirror's principal lacks DESCRIBE on it"));
+                                        RefusalCode.NO_TOPIC,
+                                        name,
+                                        "does not exist on the source, or "
+                                                + Permission.DESCRIBE_TOPICS.suspicion(Role.MIRROR))
+                                .advising(Permission.CHECK));
             }
         }
         return missing;

@@ -9,7 +9,7 @@ import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.shard.NoAnswerException;
-import io.kmirrord.daemon.sync.DaemonsPrincipal;
+import io.kmirrord.daemon.sync.Denials;
 import io.kmirrord.daemon.sync.configs.ConfigChange;
 import io.kmirrord.daemon.sync.configs.ConfigRefusal;
 import io.kmirrord.statemachine.RefusalCode;
@@ -172,7 +172,7 @@ record TopicReplacement(MirrorCalls calls) {
                     failed.putAll(again);
                     LOG.info("mirror {}: deleted the empty topic {} (--replace-empty)", calls.mirror(), name);
                 } catch (NoAnswerException e) {
-                    String why = DaemonsPrincipal.refusal(e.reason(), Permission.DELETE_TOPICS.on(name));
+                    String why = Denials.refusal(e.reason(), Permission.DELETE_TOPICS.on(name));
                     kept.put(name, kept(name, "it cannot be deleted: " + why));
                 }
             });

@@ -5,7 +5,7 @@ import io.kmirrord.bridge.wire.LowDisk;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.LeaseEnded;
-import io.kmirrord.daemon.sync.DaemonsPrincipal;
+import io.kmirrord.daemon.sync.Denials;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.daemon.sync.ReportWriter;
 import io.kmirrord.daemon.sync.SyncReports;
@@ -87,8 +87,7 @@ public final class DiskWatch implements AutoCloseable {
             } catch (LeaseEnded e) {
                 break;
             } catch (RuntimeException e) {
-                String why = DaemonsPrincipal.named(
-                        DaemonsPrincipal.refusal(e, Permission.DESCRIBE_CLUSTER.onCluster()), parts.writer());
+                String why = Denials.named(Denials.refusal(e, Permission.DESCRIBE_CLUSTER.onCluster()), parts.writer());
                 if (!why.equals(logged)) {
                     LOG.warn("cannot check the brokers' free disk space; retrying: {}", why);
                     logged = why;
@@ -141,7 +140,7 @@ public final class DiskWatch implements AutoCloseable {
                 .flatMap(report -> report.skipped().stream())
                 .distinct()
                 .toList();
-        MirrorState state = new MirrorState(parts.topic(), parts.writer(), mirror, parts.nodeId(), parts.nowMs());
+        MirrorState state = parts.state(mirror);
         new ReportWriter(state, MirrorReports.DISKS).skipped(before, items(mirror, running, responses, reported));
     }
 

@@ -4,7 +4,7 @@ package io.kmirrord.daemon.coordinator.watch;
 import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatMonitor;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-import io.kmirrord.daemon.sync.DaemonsPrincipal;
+import io.kmirrord.daemon.sync.Denials;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.ReplicaOrder;
@@ -193,8 +193,7 @@ public final class ReplicaOrders {
             LOG.warn(
                     "failed to {}: {}",
                     action,
-                    DaemonsPrincipal.named(
-                            DaemonsPrincipal.refusal(failure, Permission.ALTER_CLUSTER.onCluster()), parts.writer()));
+                    Denials.named(Denials.refusal(failure, Permission.ALTER_CLUSTER.onCluster()), parts.writer()));
         }
     }
 }

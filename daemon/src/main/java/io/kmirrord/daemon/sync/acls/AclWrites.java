@@ -4,6 +4,7 @@ package io.kmirrord.daemon.sync.acls;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.sync.MirrorState;
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.ArrayList;
@@ -52,7 +53,8 @@ record AclWrites(MirrorState state, ClusterAcls destination, AclReader reader) {
         // Checked first: an ACL recorded as added but rejected would count as the sync's own if an operator added it
         // manually.
         if (!await(destination::mayAlter)) {
-            return round.with(List.of(AclNotes.notAlterable("ALTER on the cluster is missing")));
+            return round.with(List.of(
+                    AclNotes.notAlterable(Permission.ALTER_CLUSTER.onCluster().text() + " is missing")));
         }
         // Recorded before the change: after a crash, the next coordinator must know which ACLs are not the
         // destination's own.

@@ -5,6 +5,8 @@ import io.kmirrord.bridge.wire.TopicIds;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.diff.Difference;
 import io.kmirrord.statemachine.diff.Subject;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -112,8 +114,8 @@ public record TopicComparison(
     private String gone(String name) {
         String why = unavailable.get(name);
         return why == null
-                ? "the topic was deleted on the source, or the mirror's principal lacks DESCRIBE on it; the"
-                        + " destination topic is kept"
+                ? "the topic was deleted on the source, or " + Permission.DESCRIBE_TOPICS.suspicion(Role.MIRROR)
+                        + "; the destination topic is kept, and " + Permission.CHECK
                 : "cannot be used on the source: " + why;
     }
 

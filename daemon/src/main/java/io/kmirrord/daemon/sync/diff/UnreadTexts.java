@@ -6,7 +6,6 @@ import io.kmirrord.statemachine.diff.Side;
 import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.diff.Unread;
 import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Resource;
 import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statetopic.kafka.Problems;
@@ -112,9 +111,7 @@ public final class UnreadTexts {
 
     /** Returns the advice for a permission that may be missing on many topics or groups. */
     static String onMany(Permission permission, Side side) {
-        String resources = permission.target().type() == Resource.Type.GROUP ? "groups" : "topics";
-        return "grant " + permission.operation() + " on the " + resources + " to "
-                + role(side).text() + " on the " + side + ", with the commands that mirrorctl check prints";
+        return permission.hints(role(side));
     }
 
     private static Role role(Side side) {

@@ -5,6 +5,8 @@ import static org.apache.kafka.common.GroupType.CLASSIC;
 
 import io.kmirrord.daemon.sync.configs.AdminConfigs;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statetopic.kafka.AnswerLimit;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.Problems;
@@ -62,6 +64,7 @@ public final class AdminGroups implements ClusterGroups {
     private static final Duration DEFAULT_RETENTION = Duration.ofDays(7);
 
     private final GroupType type;
+    private final Role role;
     private final Supplier<CompletableFuture<Admin>> admin;
     /**
      * True if groups are requested together. Brokers before 3.0 serve one group per request, and Kafka's client then requests them
@@ -75,10 +78,12 @@ public final class AdminGroups implements ClusterGroups {
 
     /**
      * @param type of the groups
+     * @param role of the client on its cluster
      * @param admin created or supplied for each request; not closed here
      */
-    public AdminGroups(GroupType type, Supplier<CompletableFuture<Admin>> admin) {
+    public AdminGroups(GroupType type, Role role, Supplier<CompletableFuture<Admin>> admin) {
         this.type = type;
+        this.role = role;
         this.admin = admin;
     }
 
@@ -187,7 +192,7 @@ public final class AdminGroups implements ClusterGroups {
                 });
     }
 
-    private static CompletableFuture<OffsetsLog> offsetsLog(Admin admin, Map<Integer, Integer> leaders) {
+    private CompletableFuture<OffsetsLog> offsetsLog(Admin admin, Map<Integer, Integer> leaders) {
         Set<TopicPartition> led = leaders.entrySet().stream()
                 .filter(one -> one.getValue() >= 0)
                 .map(one -> new TopicPartition(ListingEvidence.OFFSETS_TOPIC, one.getKey()))
@@ -231,7 +236,7 @@ public final class AdminGroups implements ClusterGroups {
                         .thenCompose(made -> committed(made, groups, together, new ListConsumerGroupOffsetsOptions()));
     }
 
-    private static CompletableFuture<GroupOffsets> committed(
+    private CompletableFuture<GroupOffsets> committed(
             Admin admin, Set<String> groups, boolean batched, ListConsumerGroupOffsetsOptions options) {
         Map<String, Map<TopicPartition, CommittedOffset>> offsets = new HashMap<>();
         Failed failed = new Failed();
@@ -296,7 +301,7 @@ public final class AdminGroups implements ClusterGroups {
     }
 
     /** Groups whose offsets could not be read. Confined to one thread at a time. */
-    private static final class Failed {
+    private final class Failed {
         final Map<String, String> why = new HashMap<>();
         final Set<String> denied = new HashSet<>();
 
@@ -307,8 +312,7 @@ public final class AdminGroups implements ClusterGroups {
                 denied.add(group);
                 why.put(
                         group,
-                        reported
-                                + "; the mirror needs Describe on the group on the source, and Read on the group on the destination");
+                        reported + "; " + Permission.DESCRIBE_GROUPS.on(group).advice(role));
             } else if (!(problem instanceof GroupIdNotFoundException)) {
                 why.put(group, reported);
             }
@@ -424,11 +428,11 @@ public final class AdminGroups implements ClusterGroups {
                 });
     }
 
-    private static CompletableFuture<LogStarts> offsets(Admin admin, Set<TopicPartition> partitions, OffsetSpec spec) {
+    private CompletableFuture<LogStarts> offsets(Admin admin, Set<TopicPartition> partitions, OffsetSpec spec) {
         return offsets(admin, partitions, spec, IsolationLevel.READ_UNCOMMITTED);
     }
 
-    private static CompletableFuture<LogStarts> offsets(
+    private CompletableFuture<LogStarts> offsets(
             Admin admin, Set<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation) {
         Map<TopicPartition, OffsetSpec> specs = new HashMap<>();
         partitions.forEach(partition -> specs.put(partition, spec));
@@ -440,14 +444,15 @@ public final class AdminGroups implements ClusterGroups {
                         partitions,
                         partition -> Answers.future(requested.partitionResult(partition)),
                         (partition, answer) -> offsets.put(partition, answer.offset()),
-                        (partition, problem) -> failed.put(partition, unread(problem)))
+                        (partition, problem) -> failed.put(partition, unread(partition, problem)))
                 .thenApply(nothing -> new LogStarts(offsets, failed));
     }
 
     /** Returns the same text for the same cause, because a report is written whenever its text changes. */
-    private static String unread(Throwable problem) {
+    private String unread(TopicPartition partition, Throwable problem) {
         if (problem instanceof TopicAuthorizationException) {
-            return Problems.text(problem) + "; grant Describe on the topic to the principal that reads it";
+            return Problems.text(problem) + "; "
+                    + Permission.DESCRIBE_TOPICS.on(partition.topic()).advice(role);
         }
         String reported = problem instanceof TimeoutException
                 ? "no response within " + RANGES_TIMEOUT_MS / 1_000 + " s"

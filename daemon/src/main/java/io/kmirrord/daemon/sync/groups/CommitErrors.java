@@ -76,7 +76,7 @@ final class CommitErrors {
                         + topics.stream()
                                 .findFirst()
                                 .map(topic -> Permission.READ_TOPICS.on(topic).advice(Role.DAEMON))
-                                .orElse(Permission.READ_TOPICS.hint(Role.DAEMON));
+                                .orElse(Permission.READ_TOPICS.hints(Role.DAEMON));
             default -> ADVICE.getOrDefault(error, "");
         };
         return subject + " were rejected by the destination: " + error.message() + advice;

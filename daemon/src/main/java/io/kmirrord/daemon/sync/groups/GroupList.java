@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,9 +26,11 @@ public record GroupList(
     /** Explains an entry of {@link #hidden} on the source. */
     public static final String HIDDEN = "the source does not list groups that the mirror's principal cannot describe,"
             + " so groups that match this entry of groups.include can be missing";
-    /** The remedy for {@link #HIDDEN}. */
-    public static final String HIDDEN_REMEDY = "grant DESCRIBE on all matching source groups to the mirror's principal,"
-            + " or set groups.include to the group ids and prefixes (such as app-.*) that it can describe";
+    /** The remedy for {@link #HIDDEN} that needs no grant. */
+    public static final String NARROW =
+            "set groups.include to the group ids and prefixes (such as app-.*) that it can describe";
+    /** The remedies for {@link #HIDDEN}. */
+    public static final String HIDDEN_REMEDY = Permission.DESCRIBE_GROUPS.hints(Role.MIRROR) + ", or " + NARROW;
 
     public GroupList {
         groups = Map.copyOf(groups);

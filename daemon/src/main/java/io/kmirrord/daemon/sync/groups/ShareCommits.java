@@ -96,7 +96,7 @@ public final class ShareCommits implements GroupCommits {
                     + "; "
                     + (problem instanceof GroupAuthorizationException
                             ? onGroup.advice(Role.DAEMON)
-                            : Permission.READ_TOPICS.hint(Role.DAEMON));
+                            : Permission.READ_TOPICS.hints(Role.DAEMON));
         }
         if (problem instanceof UnsupportedVersionException) {
             return "the destination does not support share groups: upgrade its brokers to 4.2 or later and its"

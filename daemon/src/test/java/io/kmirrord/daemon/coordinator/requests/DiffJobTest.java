@@ -184,8 +184,11 @@ final class DiffJobTest {
         source.fakeAcls().refuse(new AclRefusal(AclRefusal.Kind.DENIED, "not you"));
         assertThat(compare("acls").unread())
                 .extracting(Unread::side, Unread::remedy)
-                .containsExactly(tuple(
-                        Side.SOURCE, Permission.DESCRIBE_CLUSTER.onCluster().advice(Role.MIRROR)));
+                .containsExactly(
+                        tuple(
+                                Side.SOURCE,
+                                "grant DESCRIBE on the cluster to the mirror's principal User:mirror on the source with `kafka-acls.sh --bootstrap-server west:9092"
+                                        + " --command-config \"${ADMIN_CONFIG:?}\" --add --allow-principal User:mirror --operation Describe --cluster`"));
     }
 
     @Test
@@ -244,15 +247,16 @@ final class DiffJobTest {
                         tuple(
                                 "configs",
                                 Side.SOURCE,
-                                "grant DESCRIBE_CONFIGS on the topics to the mirror's principal on the source, with the commands that mirrorctl check prints"),
+                                "grant DESCRIBE_CONFIGS on the topics to the mirror's principal User:mirror on the source (`mirrorctl check m` prints any missing grant)"),
                         tuple(
                                 "groups",
                                 Side.SOURCE,
-                                "grant DESCRIBE on the groups to the mirror's principal on the source, with the commands that mirrorctl check prints"),
+                                "grant DESCRIBE on the groups to the mirror's principal User:mirror on the source (`mirrorctl check m` prints any missing grant)"),
                         tuple(
                                 "quotas",
                                 Side.SOURCE,
-                                Permission.DESCRIBE_CLUSTER_CONFIGS.onCluster().advice(Role.MIRROR)),
+                                "grant DESCRIBE_CONFIGS on the cluster to the mirror's principal User:mirror on the source with `kafka-acls.sh --bootstrap-server west:9092"
+                                        + " --command-config \"${ADMIN_CONFIG:?}\" --add --allow-principal User:mirror --operation DescribeConfigs --cluster`"),
                         tuple(
                                 "users",
                                 Side.DESTINATION,

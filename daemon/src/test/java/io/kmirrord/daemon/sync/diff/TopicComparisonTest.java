@@ -62,7 +62,8 @@ final class TopicComparisonTest {
         desiredStates.put("a", Desired.MIRRORING);
         assertThat(only().kind()).isEqualTo(Kind.ONLY_DESTINATION);
         assertThat(only().destination()).isEqualTo("1 partition");
-        assertThat(only().note()).contains("was deleted on the source, or the mirror's principal lacks DESCRIBE on it");
+        assertThat(only().note())
+                .contains("was deleted on the source, or the mirror's principal lacks DESCRIBE on the topic");
         unavailable.put("a", "its partitions have no epoch");
         assertThat(only().note()).isEqualTo("cannot be used on the source: its partitions have no epoch");
         desiredStates.put("a", Desired.STOPPED);
