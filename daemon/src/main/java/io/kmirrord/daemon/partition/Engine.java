@@ -357,6 +357,11 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         if (stopped || leadership == null || info == null || found == null || found.desired() == null) {
             return;
         }
+        if (!sources.isSettled(info.name())) {
+            // The mirror began to reconnect during the lookup. An actor keeps the runtime that it starts with.
+            wanted.add(partition);
+            return;
+        }
         if (found.ownedByAnother()) {
             LOG.info("{}: skipped, the fence belongs to another mirror", partition);
             return;

@@ -216,6 +216,17 @@ final class EngineFixture implements EngineMetrics, AutoCloseable {
                 .toList()));
     }
 
+    /** Queues all events of an action before the engine handles the first. */
+    void together(Runnable action) {
+        CompletableFuture<Void> queued = new CompletableFuture<>();
+        node.post(queued::join);
+        try {
+            action.run();
+        } finally {
+            queued.complete(null);
+        }
+    }
+
     Optional<Recorded> state() {
         return topic.ask(view -> view.partition(PARTITION));
     }

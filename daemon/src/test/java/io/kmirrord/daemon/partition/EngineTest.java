@@ -210,6 +210,23 @@ final class EngineTest {
         assertThat(it.state().orElseThrow().state()).isEqualTo(StateName.MIRRORING);
     }
 
+    @Test
+    void aPartitionThatIsGainedWhileItsMirrorReconnectsIsReplicated() {
+        it.source.metadata(ORDERS);
+        it.mirror(1, Map.of("source.bootstrap.servers", "127.0.0.1:1"));
+        it.desired(1, Desired.MIRRORING);
+        it.recorded(StateName.MIRRORING);
+        it.await(() -> !it.engine.admin("m").isCompletedExceptionally()
+                && it.engine.admin("m").isDone());
+        it.together(() -> {
+            it.led(6);
+            it.mirror(2, Map.of("source.bootstrap.servers", "127.0.0.1:2"));
+        });
+        it.await(() -> !it.bridge.requests(Request.Begin.class).isEmpty());
+        assertThat(it.clients).hasSize(2);
+        assertThat(it.failures).isEmpty();
+    }
+
     private long sourceEnd() {
         ActorStatus actor = it.actor();
         Progress progress = actor == null ? null : actor.progress();
