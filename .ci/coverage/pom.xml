@@ -51,6 +51,12 @@
               <skip>false</skip>
               <target>
                 <property name="root" location="${maven.multiModuleProjectDirectory}"/>
+                <property name="bridge" location="${project.build.directory}/bridge-classes"/>
+                <delete dir="${bridge}"/>
+                <unzip src="${root}/storage-bridge/dist/target/storage-bridge.jar" dest="${bridge}">
+                  <!-- Advice is inlined into Kafka's classes, so its own counters stay at 0. -->
+                  <patternset includes="**/*.class" excludes="**/shaded/** **/agent/*Advice.class **/agent/*Advice$*.class"/>
+                </unzip>
                 <taskdef name="report" classname="org.jacoco.ant.ReportTask"/>
                 <report>
                   <executiondata>
@@ -62,11 +68,7 @@
                       <sourcefiles encoding="UTF-8"><dirset dir="${root}/protocol" includes="src/main/java"/></sourcefiles>
                     </group>
                     <group name="storage-bridge">
-                      <classfiles>
-                        <!-- Advice is inlined into Kafka's classes, so its own counters stay at 0. -->
-                        <zipfileset src="${root}/storage-bridge/dist/target/storage-bridge.jar" includes="**/*.class"
-                                    excludes="**/shaded/** **/agent/*Advice.class **/agent/*Advice$*.class"/>
-                      </classfiles>
+                      <classfiles><fileset dir="${bridge}"/></classfiles>
                       <sourcefiles encoding="UTF-8">
                         <dirset dir="${root}/storage-bridge" includes="client/src/main/java core/src/main/java */target/line-sources"/>
                       </sourcefiles>

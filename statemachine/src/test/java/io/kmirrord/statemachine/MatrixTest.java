@@ -78,7 +78,7 @@ final class MatrixTest {
         Map<StateName, Map<String, Set<String>>> matrix = matrix();
         assertThat(matrix.keySet()).containsExactly(StateName.values());
         // One method per event, and one for those that a state does not expect.
-        int events = EventHandler.class.getDeclaredMethods().length - 1;
+        int events = EventHandler.class.getMethods().length - 1;
         assertThat(matrix.values()).allSatisfy(row -> assertThat(row).hasSize(events));
     }
 
