@@ -214,4 +214,44 @@ final class BoundariesTest {
         assertThat(EpochExchange.answer(log, new EpochExchange.Ask(5, 80), 5, 30))
                 .isEqualTo(new EpochExchange.Ask(3, 30));
     }
+
+    @Test
+    void theGenerationOrdersRecordsBeforeTheLeaderEpochDoes() {
+        assertThat(new EffectId(1, 2, 1)).isGreaterThan(new EffectId(1, 1, 9)).isLessThan(new EffectId(2, 0, 0));
+    }
+
+    @Test
+    void aRecordedGapCoversNoOtherOffsets() {
+        Gaps gaps = Gaps.NONE.with(80, 100, OffsetGaps.NONE);
+
+        assertThat(gaps.holds(80, 100)).isTrue();
+        assertThat(gaps.holds(80, 101)).isFalse();
+        assertThat(gaps.holds(70, 100)).isFalse();
+    }
+
+    @Test
+    void anEmptyLogRestartsOnlyIfTheSourceHasReusedOffsetsBelowIt() {
+        LocalLog empty = new LocalLog(50, 50, 50, List.of(), false, false, List.of());
+        LocalLog expired = new LocalLog(50, 50, 50, List.of(new EpochStart(0, 50)), false, false, List.of());
+
+        assertThat(restartsBelow(empty, 0)).isTrue();
+        assertThat(restartsBelow(empty, 50)).isFalse();
+        assertThat(restartsBelow(expired, 0)).isFalse();
+    }
+
+    private static boolean restartsBelow(LocalLog log, long anchored) {
+        Memory memory = Memory.beginning(null).withTouch(Touch.MIRRORED).withAnchor(new Anchor(50, anchored, 3));
+        return new CommonBounds(memory, new Alignment.Base(new SourcePosition.Absent(), 5, 0, 100, false, false))
+                .beginsElsewhere(log, 0);
+    }
+
+    @Test
+    void aFailureThatNoFenceConfirmsStaysAFailureOfALocalLog() {
+        Recorded failed = Walk.mirroring().fail(FailureCode.SOURCE_DIVERGED).recorded();
+
+        Walk walk = new Walk().lead(21, Walk.desired(1, 0, Desired.MIRRORING), Walk.SETTINGS, failed, null);
+
+        assertThat(walk.failure()).isEqualTo(FailureCode.SOURCE_DIVERGED);
+        assertThat(walk.memory().touch()).isEqualTo(Touch.UNTOUCHED);
+    }
 }

@@ -11,6 +11,7 @@ import static io.kmirrord.statemachine.assessment.Samples.recorded;
 import static io.kmirrord.statemachine.assessment.Samples.reported;
 import static io.kmirrord.statemachine.assessment.Samples.source;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.kmirrord.statemachine.Continuity;
 import io.kmirrord.statemachine.Desired;
@@ -289,5 +290,17 @@ final class AssessmentTest {
         assertThat(Assessment.of(reported(caughtUp(), reports), NOW_MS).findings())
                 .map(Finding::count)
                 .containsExactly(5);
+    }
+
+    @Test
+    void aCoordinatorJudgesItsRoundsAndTheNodesWithoutAnyPartition() {
+        Coordinated stale = round("groups", 600_000, 61_000).coordinated();
+        Evidence evidence =
+                new Evidence(List.of(), Map.of(), stale, List.of(new Evidence.Node(2, false)), Samples.NOT_LISTED);
+
+        assertThat(Assessment.of(evidence, NOW_MS).findings())
+                .extracting(Finding::code, Finding::scope)
+                .containsExactly(
+                        tuple(FindingCode.DAEMON_DOWN, List.of("2")), tuple(FindingCode.SYNC_STALE, List.of()));
     }
 }

@@ -131,4 +131,11 @@ final class EvidenceTest {
         assertThat(discovered(caughtUp(), outage).isSourceLost()).isFalse();
         assertThat(discovered(unconfirmed, NOT_CREATED).isSourceLost()).isFalse();
     }
+
+    @Test
+    void aSelectionKeepsTheFailuresOfItsPartitions() {
+        Evidence selected = Samples.evidence(Samples.failed(FailureCode.GAP)).only("orders"::equals);
+
+        assertThat(findings(selected)).containsExactly(Finding.of(FindingCode.PARTITION_FAILED, List.of("orders-0")));
+    }
 }

@@ -141,4 +141,15 @@ final class LiveEvidenceTest {
                         new Finding(FindingCode.TOPIC_MISSING, reason, 2, List.of("a", "b"), -1),
                         Finding.of(FindingCode.TOPIC_MISSING, List.of("c")));
     }
+
+    @Test
+    void aSurveyKeepsTheReportsOfTheSyncs() {
+        Evidence reported = Samples.reported(
+                Samples.caughtUp(), Map.of("groups", Samples.report(new Skipped("group", "g", "REFUSED", "text"))));
+
+        assertThat(assessed(reported, Map.of("orders", topic(offsets(0, 100, 100))))
+                        .findings())
+                .map(Finding::code)
+                .containsExactly(FindingCode.NOT_SYNCED);
+    }
 }
