@@ -245,4 +245,12 @@ class PlannerTest {
         assertThat(history.round(2).ends()).containsExactly(1L, 0L, 0L, 0L);
         assertThat(List.of(span.end(3), span.floor(3), span.start(3))).containsOnly(0L);
     }
+
+    @Test
+    void aLogThatEndsBeforeTheFirstRoundHasNoReplicatedRound() {
+        example.append(A);
+        example.round(List.of(0L, 0L, 0L));
+
+        assertThat(new History(example.rounds.subList(2, 3)).replicated(A, 0)).isEqualTo(-1);
+    }
 }

@@ -365,4 +365,27 @@ class PointSearchTest {
 
         assertThat(ends(point("a", "b", "app-repartition"))).containsExactly(40L, 15L, 5L);
     }
+
+    @Test
+    void anOrderCannotTruncateBelowTheLogStartOffset() {
+        search.order = "a>b";
+        records(30, A, B);
+        example.lagging.put(A, 25L);
+        example.logStarts.put(B, 24L);
+        assertRecent(point("a", "b"), 25L, 24L);
+
+        example.logStarts.put(B, 25L);
+        assertBlocked(only("a", "b"), RecoveryCause.ORDER, "needs a truncation to offset 24");
+    }
+
+    @Test
+    void thePointOfADeletedTopicEndsWhereItsNameIsReused() {
+        transactions(5, A, B);
+        example.absent.put(B, Round.Absence.DELETED);
+        transactions(5, A);
+        example.absent.put(B, Round.Absence.RECREATED);
+        transactions(5, A);
+
+        assertThat(ends(point("a", "b"))).containsExactly(19L);
+    }
 }
