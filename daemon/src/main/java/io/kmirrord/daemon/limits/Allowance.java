@@ -4,7 +4,7 @@ package io.kmirrord.daemon.limits;
 /**
  * The throughput that one partition may use without yielding to the local broker's producers: {@link #FACTOR} times the average rate at which it has
  * been written on the source since it fell far behind. The lag of a steadily written partition therefore shrinks at least as fast as it
- * grew during an outage, while old data of an idle partition has no allowance. Each partition has its own, because a shared one would be
+ * grew during an outage, while old data of an idle partition has only the allowance that its {@link Retention} needs. Each partition has its own, because a shared one would be
  * spent on the old data of other partitions.
  *
  * <p>Thread-safe. Times are monotonic nanoseconds, of the clock of {@link FetchPace}.
@@ -25,6 +25,7 @@ public final class Allowance {
     private long savedNanos;
     private boolean paidLast;
     private boolean unlimited;
+    private long neededBytesPerSecond;
     private final YieldedTime yielded = new YieldedTime();
 
     /**
@@ -61,8 +62,13 @@ public final class Allowance {
         unlimited = value;
     }
 
+    /** Sets the result of {@link Retention#neededBytesPerSecond}, below which the allowance does not fall. */
+    public synchronized void needs(long rate) {
+        neededBytesPerSecond = rate;
+    }
+
     synchronized long bytesPerSecond() {
-        return unlimited ? Long.MAX_VALUE : (long) bytesPerSecond;
+        return unlimited ? Long.MAX_VALUE : Math.max(neededBytesPerSecond, (long) bytesPerSecond);
     }
 
     /**
@@ -70,8 +76,9 @@ public final class Allowance {
      * thousands of rarely written partitions would all use it simultaneously.
      */
     synchronized boolean pay(long bytes, long nowNanos) {
-        double earned = bytesPerSecond * Math.max(0, nowNanos - savedNanos) / SECOND;
-        savedBytes = unlimited ? bytes : Math.min(savedBytes + earned, bytes + bytesPerSecond);
+        double rate = Math.max(bytesPerSecond, (double) neededBytesPerSecond);
+        double earned = rate * Math.max(0, nowNanos - savedNanos) / SECOND;
+        savedBytes = bytesPerSecond() == Long.MAX_VALUE ? bytes : Math.min(savedBytes + earned, bytes + rate);
         savedNanos = nowNanos;
         paidLast = savedBytes >= bytes;
         if (paidLast) {

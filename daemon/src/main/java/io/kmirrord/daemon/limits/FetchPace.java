@@ -33,6 +33,7 @@ public final class FetchPace {
     private int nodeId;
     private long requested;
     private long catchUpBytes;
+    private long paidBytes;
     private boolean ticking;
     private long reviewedNanos;
 
@@ -95,6 +96,11 @@ public final class FetchPace {
     /** Returns the bytes that catch-ups have fetched so far beyond their allowances. */
     public synchronized long catchUpBytes() {
         return catchUpBytes;
+    }
+
+    /** Returns the bytes that catch-ups have fetched so far within their allowances. */
+    public synchronized long paidBytes() {
+        return paidBytes;
     }
 
     /** Returns the current state of the limits. */
@@ -213,7 +219,7 @@ public final class FetchPace {
                 long now = nanos.getAsLong();
                 boolean yields = farBehind && !allowance.pay(bytes, now);
                 if (smallest() == 0 && (!yields || clients.bytesPerSecond == 0)) {
-                    spend(bytes, yields);
+                    spend(bytes, farBehind, yields);
                     return true;
                 }
                 allowance.yielded().startWaiting(yieldedNanos(now));
@@ -226,7 +232,7 @@ public final class FetchPace {
         /** Counts bytes that arrived beyond the estimate; negative if fewer arrived than were counted. */
         public void spent(long bytes, boolean farBehind, Allowance allowance) {
             synchronized (FetchPace.this) {
-                spend(bytes, farBehind && !allowance.correct(bytes));
+                spend(bytes, farBehind, farBehind && !allowance.correct(bytes));
             }
         }
 
@@ -294,17 +300,19 @@ public final class FetchPace {
             if (yields) {
                 fetch.allowance.yielded().waitedUntil(yieldedNanos(now), now);
             }
-            spend(fetch.bytes, yields);
+            spend(fetch.bytes, fetch.farBehind, yields);
             fetch.go.run();
         }
 
-        private void spend(long bytes, boolean yields) {
+        private void spend(long bytes, boolean farBehind, boolean yields) {
             long now = nanos.getAsLong();
             limit.spend(bytes, now);
             all.spend(bytes, now);
             if (yields) {
                 clients.spend(bytes, now);
                 catchUpBytes += bytes;
+            } else if (farBehind) {
+                paidBytes += bytes;
             }
         }
     }

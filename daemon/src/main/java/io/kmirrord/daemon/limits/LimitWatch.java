@@ -34,7 +34,7 @@ public final class LimitWatch implements AutoCloseable {
     private CatchUpThrottle care = new CatchUpThrottle();
     private @Nullable Reading last;
 
-    private record Reading(long nanos, Response.ProduceTimes times, long catchUpBytes) {
+    private record Reading(long nanos, Response.ProduceTimes times, long catchUpBytes, long paidBytes) {
         private long requests() {
             return times.requests();
         }
@@ -112,7 +112,8 @@ public final class LimitWatch implements AutoCloseable {
 
     private void follow(Response.@Nullable ProduceTimes times) {
         Reading before = last;
-        Reading now = times == null ? null : new Reading(System.nanoTime(), times, pace.catchUpBytes());
+        Reading now =
+                times == null ? null : new Reading(System.nanoTime(), times, pace.catchUpBytes(), pace.paidBytes());
         last = now;
         if (before == null || now == null || now.requests() < before.requests()) {
             care = new CatchUpThrottle();
@@ -123,7 +124,8 @@ public final class LimitWatch implements AutoCloseable {
                 (now.nanos - before.nanos) / 1e9,
                 now.requests() - before.requests(),
                 now.times.squaredMs() - before.times.squaredMs(),
-                now.catchUpBytes - before.catchUpBytes));
+                now.catchUpBytes - before.catchUpBytes,
+                now.paidBytes - before.paidBytes));
     }
 
     @Override

@@ -33,6 +33,7 @@ final class MirrorRuntime implements AutoCloseable {
     private final SourceAdmin admin;
     private final SourceWatcher watcher;
     private final FetchRounds rounds;
+    private final SourceRetentions retentions;
     private final Set<String> topics = ConcurrentHashMap.newKeySet();
     private volatile SourceView view = SourceView.NONE;
 
@@ -59,6 +60,7 @@ final class MirrorRuntime implements AutoCloseable {
                 .withProgressTopic(parts.stateConfig().progressTopic());
         positions = new SourcePositions(there, parts.topic().clusterId());
         admin = connection.admin(name, settings);
+        retentions = new SourceRetentions(wanted -> admin.configs().read(wanted), System::nanoTime);
         source = new MirrorSource(
                 connection.client(), admin, positions, connection.profile().policy());
         watcher = new SourceWatcher(
@@ -106,6 +108,7 @@ final class MirrorRuntime implements AutoCloseable {
     /** Stops requesting the metadata of topics. */
     void forget(Set<String> gone) {
         topics.removeAll(gone);
+        retentions.forget(gone);
     }
 
     /** Starts following more topics. */
@@ -138,6 +141,7 @@ final class MirrorRuntime implements AutoCloseable {
                 watcher::awaySinceMs,
                 source::blocked,
                 compacted,
+                retentions::of,
                 limited,
                 checks,
                 new java.util.SplittableRandom(),

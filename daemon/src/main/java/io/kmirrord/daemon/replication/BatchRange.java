@@ -11,9 +11,17 @@ package io.kmirrord.daemon.replication;
  * @param lastEpoch leader epoch of the last batch
  * @param bytes size, above 0
  * @param count number of batches, 1 or more
+ * @param timestampMs the highest timestamp of the last batch
  */
 public record BatchRange(
-        long baseOffset, long firstLastOffset, long nextOffset, int highestEpoch, int lastEpoch, int bytes, int count) {
+        long baseOffset,
+        long firstLastOffset,
+        long nextOffset,
+        int highestEpoch,
+        int lastEpoch,
+        int bytes,
+        int count,
+        long timestampMs) {
     /** No real source log reaches this offset. Above it, sums of offsets could overflow. */
     public static final long MOST_OFFSET = 1L << 60;
 

@@ -44,6 +44,7 @@ public final class CopyRunner {
     private long appendedBytes;
     private boolean stopping;
     private long answeredNanos = System.nanoTime();
+    private long timestampMs;
     private double bytesPerOffset;
 
     /**
@@ -202,6 +203,7 @@ public final class CopyRunner {
         // The lag in bytes is unknown until records have been fetched.
         if (sourceEnd >= 0 && (bytesPerOffset > 0 || sourceEnd <= progress.log().end())) {
             allowance.sourceAt(sourceEnd, bytesPerOffset, copies.isFarBehind(bytesBehind()), answeredNanos);
+            allowance.needs(copies.neededBytesPerSecond(target.topic(), bytesBehind(), timestampMs));
         }
         listener.accept(progress.answer());
     }
@@ -222,6 +224,7 @@ public final class CopyRunner {
         }
         if (event instanceof CopyEvent.Fetched fetched && fetched.batches() != null) {
             bytesPerOffset = fetched.batches().bytesPerOffset();
+            timestampMs = fetched.batches().timestampMs();
         }
         CopyStep step = machine.step(state, event, random);
         log(step);

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.replication;
 
 import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.daemon.limits.FetchPace;
+import io.kmirrord.daemon.limits.Retention;
 import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.WireClient;
 import io.kmirrord.statemachine.decision.Failure;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param awaySinceMs wall-clock time of the source's last response, -1 while it is reachable; thread-safe
  * @param blocked why a topic may not be mirrored from this source, null if it may; thread-safe
  * @param compacted whether the log cleaner processes a topic on the destination, or may soon; thread-safe
+ * @param retention of a topic on the source; thread-safe
  * @param checks reads the records that the cleaner will read
  * @param random for jitter; used by one shard only
  */
@@ -45,6 +47,7 @@ public record CopySettings(
         LongSupplier awaySinceMs,
         Function<String, @Nullable Failure> blocked,
         Predicate<String> compacted,
+        Function<String, Retention> retention,
         LimitedTopics limited,
         Executor checks,
         RandomGenerator random,

@@ -129,6 +129,7 @@ final class FetchedEvents {
                 highestEpoch,
                 last.leaderEpoch(),
                 bytes,
-                headers.size());
+                headers.size(),
+                last.maxTimestamp());
     }
 }

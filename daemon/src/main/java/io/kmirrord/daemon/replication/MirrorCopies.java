@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.replication;
 
 import io.kmirrord.daemon.limits.Allowance;
+import io.kmirrord.daemon.limits.Retention;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.source.PartitionFailures;
 import io.kmirrord.daemon.source.SourceLeader;
@@ -366,6 +367,15 @@ public final class MirrorCopies implements AutoCloseable {
                 runner,
                 fetch.from(),
                 new FetchTarget(position, listener, isFarBehind(behind), behind == 0, runner.allowance()));
+    }
+
+    /** See {@link Retention#neededBytesPerSecond}; 0 for a partition whose lag is too small to yield. */
+    long neededBytesPerSecond(String topic, long behind, long timestampMs) {
+        return isFarBehind(behind)
+                ? settings.retention()
+                        .apply(topic)
+                        .neededBytesPerSecond(behind, timestampMs, System.currentTimeMillis())
+                : 0;
     }
 
     /** Returns the maximum size of a fetch. Under a rate limit it is small enough that no partition delays the others for long. */

@@ -17,7 +17,7 @@ final class CatchUpThrottleTest {
     /** The throughput that the catch-ups could reach without limits, in bytes per second. */
     private double possible = 200 * MB;
     /** Above this throughput, produce latency increases. */
-    private double harmful = 60 * MB;
+    private double harmful = 120 * MB;
 
     private double alone = 2;
     /** The random variation of each second's request latency, as from other load on the machine. */
@@ -33,7 +33,7 @@ final class CatchUpThrottleTest {
         for (int second = 0; second < seconds; second++) {
             speed = limit == 0 ? possible : Math.min((double) limit, possible);
             double mean = alone * Math.max(1, speed / harmful) * Math.exp(chance * random.nextGaussian());
-            limit = care.next(1, requests, Math.round(requests * mean * mean), Math.round(speed));
+            limit = care.next(1, requests, Math.round(requests * mean * mean), Math.round(speed), 0);
             sum += speed;
         }
         return sum / seconds;
@@ -69,7 +69,7 @@ final class CatchUpThrottleTest {
         run(10);
         assertThat(run(600)).isBetween(0.7 * harmful, 1.4 * harmful);
         requests = 0;
-        run(CatchUpThrottle.QUIET_SECONDS);
+        run(CatchUpThrottle.QUIET_SECONDS + UnthrottledRate.MEASURED_SECONDS + 1);
         assertThat(run(10)).isEqualTo(possible);
     }
 
@@ -79,10 +79,9 @@ final class CatchUpThrottleTest {
         run(30);
         requests = answered;
         run(1);
-
-        assertThat(run(2)).isLessThan(harmful / 2);
+        assertThat(run(2)).isLessThan(possible / 2);
         requests = 500;
-        assertThat(run(1)).isLessThan(harmful / 2);
+        assertThat(run(1)).isLessThan(possible / 2);
         assertThat(run(600)).isBetween(0.7 * harmful, 1.4 * harmful);
     }
 
@@ -94,9 +93,11 @@ final class CatchUpThrottleTest {
         run(1);
         for (int second = 0; second < 60; second++) {
             run(1);
-            assertThat(speed).isGreaterThanOrEqualTo(0.1 * possible);
+            assertThat(speed).isGreaterThanOrEqualTo(0.4 * possible);
         }
-        assertThat(run(60)).isGreaterThan(0.5 * possible);
+        alone = 2;
+        run(10);
+        assertThat(run(60)).isGreaterThan(0.9 * possible);
     }
 
     @Test
@@ -131,8 +132,58 @@ final class CatchUpThrottleTest {
         for (int second = 0; second < 10; second++) {
             assertThat(run(1)).isLessThan(2.5 * harmful);
         }
+    }
 
-        assertThat(run(30)).isBetween(0.7 * harmful, 1.4 * harmful);
+    @Test
+    void aHarmfulCatchUpIsUnthrottledForLessThanOnePercentOfTheTime() {
+        harmful = MB;
+        run(1);
+        int unthrottled = 0;
+
+        for (int second = 0; second < 6_000; second++) {
+            unthrottled += run(1) > possible / 2 ? 1 : 0;
+        }
+
+        assertThat(unthrottled).isBetween(1, 40);
+    }
+
+    @Test
+    void theShareFollowsAMachineThatBecomesSlowerOrFaster() {
+        harmful = MB;
+        for (double rate : new double[] {200 * MB, 120 * MB, 400 * MB}) {
+            possible = rate;
+            run(UnthrottledRate.VALID_SECONDS + 20);
+
+            assertThat(run(60)).isBetween(0.4 * rate, 0.5 * rate);
+        }
+    }
+
+    @Test
+    void aLeaderThatRunsAheadOfItsFollowersDoesNotRaiseTheShare() {
+        harmful = MB;
+        possible = 0;
+        run(5);
+        possible = 200 * MB;
+        run(UnthrottledRate.HELD_SECONDS);
+        assertThat(limit).as("the measurement starts").isZero();
+        for (double burst : new double[] {600 * MB, 350 * MB, 200 * MB, 200 * MB}) {
+            possible = burst;
+            run(1);
+        }
+
+        assertThat(run(60)).isEqualTo(CatchUpThrottle.LEAST_SHARE * possible);
+    }
+
+    @Test
+    void shortCatchUpsAreNeverUnthrottled() {
+        harmful = MB;
+        for (int catchUp = 0; catchUp < 100; catchUp++) {
+            possible = 0;
+            run(2);
+            possible = 200 * MB;
+
+            assertThat(run(UnthrottledRate.HELD_SECONDS - 1)).isLessThan(10 * MB);
+        }
     }
 
     @Test

@@ -33,6 +33,7 @@ final class YieldingModel {
     private double unusedCapacity;
     private long replicated;
     private long catchUpBytes;
+    private long paidBytes;
     private boolean reachable = true;
     private boolean yields = true;
 
@@ -99,7 +100,9 @@ final class YieldingModel {
             double ms = 2 * Math.max(1, (replicated - before) / HARMLESS) * Math.exp(0.1 * random.nextGaussian());
             long bytes = pace.catchUpBytes() - catchUpBytes;
             catchUpBytes += bytes;
-            long limit = throttle.next(1, REQUESTS_PER_SECOND, Math.round(REQUESTS_PER_SECOND * ms * ms), bytes);
+            long paid = pace.paidBytes() - paidBytes;
+            paidBytes += paid;
+            long limit = throttle.next(1, REQUESTS_PER_SECOND, Math.round(REQUESTS_PER_SECOND * ms * ms), bytes, paid);
             pace.limitCatchUp(yields ? limit : 0);
             if (reachable) {
                 partitions.forEach(Partition::poll);

@@ -45,7 +45,7 @@ final class YieldingTest {
         model.run(10);
         model.outage(OUTAGE);
         int atFullSpeed = (int) (OUTAGE * WRITTEN / (CAPACITY - WRITTEN));
-        assertThat(model.recover(partitions, NEVER)).isBetween(3 * atFullSpeed, OUTAGE);
+        assertThat(model.recover(partitions, NEVER)).isBetween(3 * atFullSpeed / 2, OUTAGE);
     }
 
     @Test
@@ -62,7 +62,7 @@ final class YieldingTest {
         List<Partition> busy = model.add(1, 0, WRITTEN);
         model.run(10);
         model.outage(OUTAGE);
-        assertThat(model.recover(busy, NEVER)).isLessThanOrEqualTo(OUTAGE + 2);
+        assertThat(model.recover(busy, NEVER)).isLessThanOrEqualTo(OUTAGE + 2 + UnthrottledRate.MEASURED_SECONDS);
     }
 
     @Test
@@ -101,12 +101,15 @@ final class YieldingTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0, 0.1 * MB})
-    void oldDataOfAQuietSourceYields(double written) {
+    void oldDataOfAQuietSourceStartsSlowlyAndSettlesBelowHalfOfTheUnthrottledRate(double written) {
         model.add(4, OLD_DATA, written);
         model.run(2);
         assertThat(model.run(1)).isLessThan(10 * MB);
-        assertThat(model.run(10)).isLessThan(35 * MB);
-        assertThat(model.run(300)).isBetween(15 * MB, 30 * MB);
+        assertThat(model.run(UnthrottledRate.HELD_SECONDS - 3)).isLessThan(35 * MB);
+        model.run(UnthrottledRate.MEASURED_SECONDS + 2);
+        for (int second = 0; second < 300; second++) {
+            assertThat(model.run(1)).as("after %d s", second).isBetween(0.4 * CAPACITY, 0.5 * CAPACITY);
+        }
     }
 
     private void assertYielding(List<Partition> partitions, boolean expected) {

@@ -10,6 +10,7 @@ import io.kmirrord.daemon.fake.FakeBridge;
 import io.kmirrord.daemon.fake.FakeSource;
 import io.kmirrord.daemon.limits.Allowance;
 import io.kmirrord.daemon.limits.FetchPace;
+import io.kmirrord.daemon.limits.Retention;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.source.SourceView;
@@ -83,10 +84,13 @@ abstract class CopyFixture {
                     () -> -1,
                     topic -> null,
                     topic -> compacted,
+                    topic -> this.retention,
                     limited,
                     ForkJoinPool.commonPool(),
                     new SplittableRandom(1),
                     new Meter()));
+
+    volatile Retention retention = Retention.FOREVER;
 
     CompletableFuture<Void> answer() {
         CompletableFuture<Void> one = new CompletableFuture<>();

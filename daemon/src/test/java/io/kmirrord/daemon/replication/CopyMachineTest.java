@@ -84,7 +84,7 @@ final class CopyMachineTest {
     private void fetched(long lastOffset, int epoch, int bytes) {
         play(new CopyEvent.Fetched(
                 attempt(),
-                new BatchRange(lastOffset, lastOffset, lastOffset + 1, epoch, epoch, bytes, 1),
+                new BatchRange(lastOffset, lastOffset, lastOffset + 1, epoch, epoch, bytes, 1, 0),
                 1_000_000,
                 0));
     }
@@ -141,7 +141,7 @@ final class CopyMachineTest {
         reportSource(SOURCE);
         begun(0, 100, 100, 4);
         play(new CopyEvent.TailChecked(attempt(), 4, 170, Tail.ABSENT));
-        play(new CopyEvent.Fetched(attempt(), new BatchRange(90, 169, 170, 4, 4, 500, 1), 170, 0));
+        play(new CopyEvent.Fetched(attempt(), new BatchRange(90, 169, 170, 4, 4, 500, 1, 0), 170, 0));
         requireDiverged(Divergence.BATCHES);
     }
 
@@ -399,7 +399,7 @@ final class CopyMachineTest {
     void theStartOffsetOfALogThatStartsInsideABatchIsSetAgain() {
         reportSource(SOURCE);
         begun(40, 40, 40, -1);
-        play(new CopyEvent.Fetched(attempt(), new BatchRange(37, 44, 45, 5, 5, 100, 1), 90, 40));
+        play(new CopyEvent.Fetched(attempt(), new BatchRange(37, 44, 45, 5, 5, 100, 1, 0), 90, 40));
         assertThat(effects).contains(new CopyEffect.Append(attempt(), 77, 40));
         assertThat(effects).noneMatch(CopyEffect.SetLogStart.class::isInstance);
         play(new CopyEvent.Appended(attempt(), 45, 45));
@@ -441,7 +441,7 @@ final class CopyMachineTest {
         CopyState before = state;
         play(new CopyEvent.Refused(attempt() - 1, Operation.APPEND, ErrorCode.TOO_LARGE, -1, "late"));
         play(new CopyEvent.TimerFired(attempt() - 1));
-        play(new CopyEvent.Fetched(attempt() + 1, new BatchRange(1, 1, 2, 5, 5, 5, 1), 10, 0));
+        play(new CopyEvent.Fetched(attempt() + 1, new BatchRange(1, 1, 2, 5, 5, 5, 1, 0), 10, 0));
         assertThat(state).isEqualTo(before);
     }
 

@@ -45,7 +45,7 @@ final class FetchedEventsTest {
                 .isEqualTo(new CopyEvent.Fetched(
                         7,
                         new BatchRange(
-                                100, 103, 105, 5, 5, 2 * FakeBatch.of(0, 1, 5).size(), 2),
+                                100, 103, 105, 5, 5, 2 * FakeBatch.of(0, 1, 5).size(), 2, 0),
                         105,
                         0));
     }

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.daemon.limits.Retention;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,5 +31,21 @@ final class YieldingReplicationTest extends CopyFixture {
 
         await(() -> bridge.log(P0).end() == 5 + 2 * END);
         assertThat(bridge.log(P1).end()).isLessThan(2 * END);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100})
+    void oldDataStopsYieldingWhenTheSourceLowersItsRetention(int roundTripMs) {
+        source.roundTrip(Duration.ofMillis(roundTripMs));
+        pace.limitCatchUp(1);
+        fill(P0, 0, 2 * BATCHES, 3);
+        view(ID, 3);
+        led(P0, 13);
+        await(() -> !pace.status().waiting().isEmpty());
+
+        retention = new Retention(3_600_000, -1);
+
+        await(() -> bridge.log(P0).end() == 2 * END);
+        assertThat(pace.status().catchUpBytesPerSecond()).isOne();
     }
 }

@@ -201,7 +201,7 @@ public enum Metric {
             "kmirrord_catch_up_limit_bytes_per_second",
             "Fetch throughput limit for partitions with a large lag, beyond twice their write rate on the source,"
                     + " which protects the local broker's"
-                    + " producers; 0 means no limit, because there are no producers or fetch.yields.to.clients is false"),
+                    + " producers; 0 means no limit, because there are no producers, the unthrottled rate is being measured, or fetch.yields.to.clients is false"),
     LIMITED_PARTITIONS(
             Kind.GAUGE,
             "kmirrord_limited_partitions",
