@@ -33,6 +33,8 @@ public final class ClientSettings {
     private static final int SHORT_FETCH_WAIT_MS = 40;
     private static final int LONG_FETCH_WAIT_MS = 1_500;
     private static final int TRANSACTION_LINGER_MS = 500;
+    /** Holds a partition's share of the largest transaction. */
+    private static final int TRANSACTION_BATCH_BYTES = 128 << 10;
 
     /** Settings meant for other clients that share the properties file; they would change the behaviour of ours. */
     private static final List<String> NOT_OURS = List.of(
@@ -103,6 +105,10 @@ public final class ClientSettings {
         // The commit flushes, so this delays nothing. Each further produce request would add a record to the
         // transaction log.
         settings.put(ProducerConfig.LINGER_MS_CONFIG, TRANSACTION_LINGER_MS);
+        settings.put(ProducerConfig.BATCH_SIZE_CONFIG, TRANSACTION_BATCH_BYTES);
+        // A second batch would overtake a first one that collided with another broker's, and the producer then spins
+        // until it may retry.
+        settings.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
         settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, DELIVERY_TIMEOUT_MS);
         settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, DELIVERY_TIMEOUT_MS);
         return settings;

@@ -142,8 +142,10 @@ public final class QueuedWriter implements StateWriter {
                 fail(group, new StateTopicException(Reason.LOST, health.get().text()));
                 return;
             }
+            long startNanos = System.nanoTime();
             Attempt attempt = delivery.attempt(group);
             if (attempt instanceof Attempt.Done) {
+                LOG.debug("Delivered {} writes in {} ms", group.size(), (System.nanoTime() - startNanos) / 1_000_000);
                 group.forEach(pending -> pending.done().complete(null));
                 return;
             }

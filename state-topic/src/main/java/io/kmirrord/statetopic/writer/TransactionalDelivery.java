@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TransactionalDelivery implements Delivery {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionalDelivery.class);
-    private static final int MAX_WRITES = 500;
+    private static final int MAX_WRITES = 2_000;
     /** Longer than an election of another coordinator takes. */
     private static final int COMMITS = 2;
     /** The time that a newer writer gets to complete its initialization after it has aborted our transaction. */
