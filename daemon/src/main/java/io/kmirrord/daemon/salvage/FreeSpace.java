@@ -8,8 +8,11 @@ import java.nio.file.Path;
 /** Free space of a disk. Thread-safe. */
 @FunctionalInterface
 public interface FreeSpace {
-    /** The free space of the file store that contains a folder. */
-    FreeSpace OF_FILE_STORE = folder -> Files.getFileStore(folder).getUsableSpace();
+    /** The free space of the file store that contains a folder. Looking that up reads the mount table, so it only tells an error from 0. */
+    FreeSpace OF_FILE_STORE = folder -> {
+        long usable = folder.toFile().getUsableSpace();
+        return usable > 0 ? usable : Files.getFileStore(folder).getUsableSpace();
+    };
 
     /**
      * Returns the bytes that this process may still write.

@@ -37,8 +37,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class SalvageInventory {
     private static final Logger LOG = LoggerFactory.getLogger(SalvageInventory.class);
-    /** Many partitions may be truncated within this time, and their salvages are announced together. */
+    /** Salvages that follow each other within this time are announced together. */
     private static final Duration GATHER = Duration.ofMillis(200);
+
+    private static final Duration LONGEST_GATHER = Duration.ofSeconds(3);
 
     private static final Duration RETRY = Duration.ofSeconds(5);
     private static final int RECORDS_PER_WRITE = 500;
@@ -88,7 +90,18 @@ public final class SalvageInventory {
             again = true;
         } else if (!due) {
             due = true;
-            queue.schedule(this::round, delay);
+            long deadlineNanos = System.nanoTime() + LONGEST_GATHER.toNanos();
+            int known = changed.size();
+            queue.schedule(() -> gather(known, deadlineNanos), delay);
+        }
+    }
+
+    private void gather(int known, long deadlineNanos) {
+        int now = changed.size();
+        if (now > known && System.nanoTime() - deadlineNanos < 0) {
+            queue.schedule(() -> gather(now, deadlineNanos), GATHER);
+        } else {
+            round();
         }
     }
 

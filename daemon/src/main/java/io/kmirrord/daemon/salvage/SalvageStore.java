@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -151,9 +152,13 @@ public final class SalvageStore {
     }
 
     List<SalvageManifest> list(Path folder) throws IOException {
+        return list(folder, manifest -> true);
+    }
+
+    private List<SalvageManifest> list(Path folder, Predicate<Path> wanted) throws IOException {
         List<SalvageManifest> found = new ArrayList<>();
         for (Path path : files(folder)) {
-            if (path.toString().endsWith(MANIFEST)) {
+            if (path.toString().endsWith(MANIFEST) && wanted.test(path)) {
                 SalvageManifest manifest = read(path);
                 if (manifest != null) {
                     found.add(manifest);
@@ -168,8 +173,12 @@ public final class SalvageStore {
      * partition's state names it.
      */
     public void removeRepeated(SalvageManifest newest) {
+        Path own = manifestOf(Path.of(newest.value().path()));
+        String generation = newest.value().generation() + "-";
+        Predicate<Path> candidate = manifest ->
+                !manifest.equals(own) && manifest.getFileName().toString().startsWith(generation);
         try {
-            for (SalvageManifest other : list(folderOf(newest.value()))) {
+            for (SalvageManifest other : list(folderOf(newest.value()), candidate)) {
                 if (!other.key().equals(newest.key()) && sameRecords(other.value(), newest.value())) {
                     delete(other);
                 }
