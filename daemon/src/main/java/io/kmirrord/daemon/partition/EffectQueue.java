@@ -29,6 +29,7 @@ final class EffectQueue {
     private final Consumer<Event> sink;
     private final MirrorPartition partition;
     private final EffectObserver observer;
+    private final SharedSteps shared;
     private final Deque<Requested> lists = new ArrayDeque<>();
     private int next;
     private boolean running;
@@ -49,13 +50,15 @@ final class EffectQueue {
             Function<Throwable, Failure> failures,
             Consumer<Event> sink,
             MirrorPartition partition,
-            EffectObserver observer) {
+            EffectObserver observer,
+            SharedSteps shared) {
         this.queue = queue;
         this.runner = runner;
         this.failures = failures;
         this.sink = sink;
         this.partition = partition;
         this.observer = observer;
+        this.shared = shared;
     }
 
     /**
@@ -64,6 +67,7 @@ final class EffectQueue {
      * @param by the partition's state after the step
      */
     void add(PartitionState by, List<Effect> effects) {
+        shared.moved(partition, by);
         if (!effects.isEmpty()) {
             lists.add(new Requested(by, effects));
             go();
@@ -72,6 +76,7 @@ final class EffectQueue {
 
     void abandon() {
         turn++;
+        shared.leave(partition);
         lists.clear();
         next = 0;
         running = false;
@@ -92,7 +97,21 @@ final class EffectQueue {
         running = true;
         long mine = turn;
         Effect effect = first.effects().get(next);
-        EffectName name = EffectName.of(first.by(), effect);
+        CompletableFuture<Void> together = shared.before(partition, effect, next == 0);
+        if (together.isDone()) {
+            start(first.by(), effect);
+            return;
+        }
+        queue.then(together, (nothing, never) -> {
+            if (mine == turn) {
+                start(first.by(), effect);
+            }
+        });
+    }
+
+    private void start(PartitionState by, Effect effect) {
+        long mine = turn;
+        EffectName name = EffectName.of(by, effect);
         observer.begins(partition, name);
         queue.then(runner.apply(effect), (answer, problem) -> {
             observer.ended(partition, name);

@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.TrailingGap;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statetopic.kafka.Problems;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +26,12 @@ final class Effects {
 
     private final BridgeEffects local;
     private final TruncationPacer truncations;
-    private final FetcherChanges fetcherChanges = new FetcherChanges();
+    /** The raises by one that move partitions off Kafka's replica fetchers, which log and remove each rejected partition. */
+    private final Turns fetcherChanges = new Turns(120, Duration.ofSeconds(30));
+    /** A follower flushes its leader epochs for each mark. The short limit keeps a stop independent of a partition that is stuck. */
+    private final Turns markWrites = new Turns(50, Duration.ofSeconds(1));
+
+    private final SharedSteps shared = new SharedSteps();
     private final MarkEffects marks;
     private final SourceEffects source;
     private final ControllerEffects controller;
@@ -103,6 +109,10 @@ final class Effects {
                 || (effect instanceof Effect.RestartAt restart && restart.savedTo() > 0);
     }
 
+    SharedSteps shared() {
+        return shared;
+    }
+
     /** Expedites the paced effect of a partition, if any, because a stop waits for it. */
     void expedite(MirrorPartition partition) {
         truncations.expedite(partition);
@@ -113,6 +123,7 @@ final class Effects {
     void withdraw(MirrorPartition partition) {
         truncations.withdraw(partition);
         fetcherChanges.withdraw(partition);
+        markWrites.withdraw(partition);
     }
 
     /** See {@link BridgeEffects#cleanerLimit}. */
@@ -167,7 +178,9 @@ final class Effects {
             return allowed.thenCompose(nothing -> controller.putFence(partition, it));
         }
         if (effect instanceof Effect.RaiseEpoch it) {
-            return fetcherChanges.pace(partition, it, () -> controller.raiseEpoch(partition, it));
+            return it.minEpoch() == it.id().leaderEpoch() + 1
+                    ? fetcherChanges.send(partition, () -> controller.raiseEpoch(partition, it))
+                    : controller.raiseEpoch(partition, it);
         }
         if (effect instanceof Effect.OpenPartition it) {
             // Runs before clients may write, and after STOPPING is recorded, because the offset sync reads that state
@@ -230,7 +243,7 @@ final class Effects {
                     .thenCompose(markers -> unlessOpen(local.abortOpen(partition, markers)));
         }
         if (effect instanceof Effect.PutMark it) {
-            return unlessOpen(marks.put(partition, it));
+            return unlessOpen(markWrites.send(partition, () -> marks.put(partition, it)));
         }
         if (effect instanceof Effect.FindMark it) {
             return marks.find(partition, it);

@@ -118,7 +118,8 @@ final class PartitionActor {
         tombstones = new TombstoneGuard(queue, lag -> effects.tombstoneDeadline(partition, lag), nowMs);
         logStart = new LogStartWatch(effects.recordCounter(partition));
         state = new PartitionState.Unknown(partition.id());
-        line = new EffectQueue(queue, this::run, EffectFailure::of, this::handle, partition, observer);
+        line = new EffectQueue(
+                queue, this::run, EffectFailure::of, this::handle, partition, observer, effects.shared());
         reauthentication =
                 new Reauthentication(queue, () -> effects.confirmAccess(partition), this::apply, this::failAgain);
     }

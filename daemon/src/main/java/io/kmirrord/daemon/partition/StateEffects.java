@@ -14,8 +14,10 @@ import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateWriter;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,11 +28,16 @@ final class StateEffects {
     /** Long enough for the view to have read what was just written, and for a stop to finish without waiting for the tombstones. */
     private static final long TIDY_AFTER_MS = 4_000;
 
+    /** Longer than the steps between a stop's announced states and its next persisted one normally take. */
+    private static final long ANNOUNCE_AFTER_MS = 3_000;
+
     private static final long RETRY_MS = 1_000;
 
     private final StateTopic topic;
     private final StateWriter writer;
     private final RepeatedCauses causes = new RepeatedCauses();
+    /** The announced states that have been neither written nor replaced. */
+    private final Map<PartitionId, StateRecord> announced = new ConcurrentHashMap<>();
 
     StateEffects(StateTopic topic, StateWriter writer) {
         this.topic = topic;
@@ -43,21 +50,31 @@ final class StateEffects {
      */
     CompletableFuture<Optional<Event>> persist(MirrorPartition partition, Effect.PersistState effect) {
         CompletableFuture<Optional<Event>> done = new CompletableFuture<>();
+        announced.remove(partition.id());
         write(partition, record(partition, effect.recorded()), effect.recorded(), done);
         return done;
     }
 
     /**
-     * Hands a state to the writer, once. A retry could land after a later state with the same key, and compaction would then keep
-     * the older one (I11). The next persisted state includes this one.
+     * Hands a state to the writer only if no later one follows soon, because that would include it. It is written once: a retry could
+     * land after a later state with the same key, and compaction would then keep the older one (I11).
      */
     void announce(MirrorPartition partition, Effect.AnnounceState effect) {
-        CompletableFuture<?> unused = writer.write(List.of(record(partition, effect.recorded())))
-                .whenComplete((nothing, problem) -> {
-                    if (problem != null) {
-                        warn(partition, "failed to write the progress of the stop", problem);
-                    }
-                });
+        if (announced.put(partition.id(), record(partition, effect.recorded())) == null) {
+            later(ANNOUNCE_AFTER_MS, () -> writeAnnounced(partition));
+        }
+    }
+
+    private void writeAnnounced(MirrorPartition partition) {
+        // Within the map's lock, so that a persisted state cannot overtake this one.
+        announced.computeIfPresent(partition.id(), (id, record) -> {
+            CompletableFuture<?> unused = writer.write(List.of(record)).whenComplete((nothing, problem) -> {
+                if (problem != null) {
+                    warn(partition, "failed to write the progress of the stop", problem);
+                }
+            });
+            return null;
+        });
     }
 
     /** Reads the recorded tombstone retention of a partition's source topic. */

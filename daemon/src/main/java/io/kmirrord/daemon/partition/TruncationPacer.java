@@ -34,7 +34,7 @@ final class TruncationPacer {
     static final int AT_ONCE = 4;
 
     /** A follower's fetch visits all its partitions, and costs more than a short truncation. So many of those share one wait. */
-    private static final int MAX_SERIES = 4;
+    static final int MAX_SERIES = 16;
 
     /** The leader's time predicts the follower's, so a series ends once it has taken this long. */
     private static final Duration SERIES_TIME = Duration.ofMillis(250);

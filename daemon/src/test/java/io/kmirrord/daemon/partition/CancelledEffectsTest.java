@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A stop that overtakes a salvage or a queued truncation. Here a plain failover overtakes a consistent one. */
 final class CancelledEffectsTest {
-    private static final int PARTITIONS = 40;
+    private static final int PARTITIONS = 100;
 
     private final EngineFixture it;
 
@@ -168,8 +168,8 @@ final class CancelledEffectsTest {
         it.await(() -> !it.bridge.requests(Request.Truncate.class).isEmpty());
         stop();
         assertThat(it.bridge.requests(Request.Truncate.class))
-                .as("four series of four")
-                .hasSizeBetween(1, 16);
+                .as("four series")
+                .hasSizeBetween(1, TruncationPacer.AT_ONCE * TruncationPacer.MAX_SERIES);
         assertThat(it.salvaged.get()).isGreaterThanOrEqualTo(PARTITIONS);
     }
 }

@@ -60,7 +60,8 @@ final class EffectQueueTest {
                 public void ended(MirrorPartition partition, EffectName effect) {
                     observed.add("after " + partition + " " + effect);
                 }
-            });
+            },
+            new SharedSteps());
 
     @AfterEach
     void close() {

@@ -79,28 +79,34 @@ final class StopWritesTest {
     }
 
     @Test
-    void allFiveRecordsAreWrittenInOrder() {
+    void aStopThatWaitsAnnouncesItsLastStep() {
+        leadUntilTheEpochIsRaised();
+        it.await(() -> written().contains("STOPPING RAISING_EPOCH"));
+        it.led(STOP_EPOCH);
+        it.await(StateName.STOPPED);
+
+        assertThat(written())
+                .containsExactly("STOPPING RAISING_EPOCH", "STOPPING REMOVING_FETCHER", "STOPPING OPENING", "STOPPED ");
+    }
+
+    @Test
+    void aPromptStopWritesThreeRecords() {
         leadUntilTheEpochIsRaised();
         it.led(STOP_EPOCH);
         it.await(StateName.STOPPED);
-        assertThat(written())
-                .containsExactly(
-                        "STOPPING REMOVING_FETCHER",
-                        "STOPPING RAISING_EPOCH",
-                        "STOPPING REMOVING_FETCHER",
-                        "STOPPING OPENING",
-                        "STOPPED ");
+
+        assertThat(written()).containsExactly("STOPPING REMOVING_FETCHER", "STOPPING OPENING", "STOPPED ");
     }
 
     @Test
     void withoutTheStateTopicTheEpochIsRaisedButNothingIsAppended() {
         it.topic.refuse(new StateTopicException(StateTopicException.Reason.TIMEOUT, "no leader"));
         leadUntilTheEpochIsRaised();
-        assertThat(it.topic.refused()).isEqualTo(2);
+        it.await(() -> it.topic.refused() == 1);
 
         it.led(STOP_EPOCH);
-        // Until the position's first retry, which would follow those of the announced states.
-        it.await(() -> it.topic.refused() > 3);
+        // Until the position's first retry, which would follow that of the announced state.
+        it.await(() -> it.topic.refused() > 2);
         assertThat(it.state().orElseThrow().state()).isEqualTo(StateName.MIRRORING);
         assertThat(it.bridge.requests(Request.AbortOpen.class)).isEmpty();
         assertThat(it.bridge.requests(Request.ResetMark.class)).isEmpty();

@@ -100,18 +100,18 @@ final class TruncationPacerTest {
     }
 
     @Test
-    void shortTruncationsAreSentInSeriesOfFour() {
+    void shortTruncationsAreSentInSeriesOfSixteen() {
         pacer = new TruncationPacer(new BridgeEffects(bridge), timers::add, Duration.ofDays(1));
         // No series may find the queue empty.
         TruncationPacer locked = pacer;
         synchronized (locked) {
-            truncateMany(40);
+            truncateMany(160);
         }
-        requireSent(16);
+        requireSent(64);
 
-        follower = partition -> partition > 0 && partition < 16 ? TRUNCATED : BUSY;
+        follower = partition -> partition > 0 && partition < 64 ? TRUNCATED : BUSY;
 
-        requireSent(28);
+        requireSent(112);
     }
 
     /** Returns five truncations that were queued together behind four others, and of which only the first two have been sent. */

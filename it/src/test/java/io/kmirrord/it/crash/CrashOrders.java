@@ -7,6 +7,7 @@ import io.kmirrord.statemachine.EffectName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
@@ -75,6 +76,8 @@ final class CrashOrders implements EffectObserver {
                 Files.move(order, used.resolve(topic), StandardCopyOption.ATOMIC_MOVE);
                 Runtime.getRuntime().halt(KILLED);
             }
+        } catch (NoSuchFileException e) {
+            System.err.println("The daemon of another partition has taken the crash of " + topic);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot carry out the crash of " + topic, e);
         }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The truncations that a broker has logged after a given line. */
+/** The lines that a broker has logged after a given line. */
 record BrokerLog(KafkaNode broker, int skippedLines) {
     static BrokerLog fromNow(KafkaNode broker) throws IOException {
         return new BrokerLog(broker, Files.readAllLines(broker.logFile()).size());
@@ -25,6 +25,14 @@ record BrokerLog(KafkaNode broker, int skippedLines) {
     Map<Integer, String> truncatingFetchers(String topic) throws IOException {
         return byPartition("fetcherId=(?<value>-?\\d+)] Truncating partition " + topic
                 + "-(?<partition>\\d+) .*due to leader epoch");
+    }
+
+    /** Returns the number of lines that contain a match. */
+    long count(String regex) throws IOException {
+        return Files.readAllLines(broker.logFile()).stream()
+                .skip(skippedLines)
+                .filter(Pattern.compile(regex).asPredicate())
+                .count();
     }
 
     private Map<Integer, String> byPartition(String regex) throws IOException {

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class IsolationIT {
     private static final String TOPIC = "wide";
-    private static final List<TopicPartition> PARTITIONS = IntStream.range(0, 48)
+    private static final List<TopicPartition> PARTITIONS = IntStream.range(0, 96)
             .mapToObj(number -> new TopicPartition(TOPIC, number))
             .toList();
     private static final List<TopicPartition> NEIGHBOUR =
@@ -242,10 +242,10 @@ final class IsolationIT {
         List<String> followed =
                 follower.truncationTimes(TOPIC).values().stream().sorted().toList();
         assertThat(led).hasSameSizeAs(PARTITIONS).hasSameSizeAs(followed);
-        for (int index = 16; index < led.size(); index++) {
+        for (int index = 64; index < led.size(); index++) {
             assertThat(led.get(index))
-                    .as("the leader is at most 16 truncations ahead: %s and %s", led, followed)
-                    .isGreaterThanOrEqualTo(followed.get(index - 16));
+                    .as("the leader is at most 64 truncations ahead: %s and %s", led, followed)
+                    .isGreaterThanOrEqualTo(followed.get(index - 64));
         }
     }
 }

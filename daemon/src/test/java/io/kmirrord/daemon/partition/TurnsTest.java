@@ -1,27 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.partition;
 
-import static io.kmirrord.daemon.partition.FetcherChanges.AT_ONCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.Effect;
-import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.PartitionId;
-import java.util.ArrayList;
+import io.kmirrord.testkit.process.Poll;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-final class FetcherChangesTest {
-    private final FetcherChanges changes = new FetcherChanges();
-    private final List<CompletableFuture<String>> sent = new ArrayList<>();
+final class TurnsTest {
+    private static final int AT_ONCE = 20;
 
-    private List<CompletableFuture<String>> raise(int partitions, int minEpoch) {
-        Effect.RaiseEpoch effect = new Effect.RaiseEpoch(new EffectId(1, 7, 1), minEpoch);
+    private Turns changes = new Turns(AT_ONCE, Duration.ofDays(1));
+    private final List<CompletableFuture<String>> sent = new CopyOnWriteArrayList<>();
+
+    private List<CompletableFuture<String>> raise(int partitions) {
         return IntStream.range(0, partitions)
-                .mapToObj(number -> changes.pace(partition(number), effect, this::send))
+                .mapToObj(number -> changes.send(partition(number), this::send))
                 .toList();
     }
 
@@ -37,7 +37,7 @@ final class FetcherChangesTest {
 
     @Test
     void eachResponseOrFailureAdmitsOneMore() {
-        List<CompletableFuture<String>> results = raise(100, 8);
+        List<CompletableFuture<String>> results = raise(5 * AT_ONCE);
         assertThat(sent).hasSize(AT_ONCE);
 
         sent.get(0).completeExceptionally(new IllegalStateException("no controller"));
@@ -49,27 +49,30 @@ final class FetcherChangesTest {
     }
 
     @Test
-    void theRaisesOfAStopDoNotWait() {
-        raise(100, 8);
-        raise(100, 1 << 20);
+    void requestsThatAreStuckDelayTheOthersOnlyUntilTheirLimit() {
+        changes = new Turns(AT_ONCE, Duration.ofMillis(1));
 
-        assertThat(sent).hasSize(AT_ONCE + 100);
+        List<CompletableFuture<String>> results = raise(5 * AT_ONCE);
+
+        assertThat(Poll.until(Duration.ofMinutes(1), () -> sent.size() == 5 * AT_ONCE))
+                .isTrue();
+        assertThat(results).noneMatch(CompletableFuture::isDone);
     }
 
     @Test
     void aStopDoesNotWaitForTheQueueAndTheOthersStayPaced() {
-        List<CompletableFuture<String>> results = raise(100, 8);
+        List<CompletableFuture<String>> results = raise(5 * AT_ONCE);
 
-        changes.expedite(partition(50));
+        changes.expedite(partition(2 * AT_ONCE + 10));
         sent.get(AT_ONCE).complete("raised");
 
-        assertThat(results.get(50)).isCompletedWithValue("raised");
+        assertThat(results.get(2 * AT_ONCE + 10)).isCompletedWithValue("raised");
         assertThat(sent).hasSize(AT_ONCE + 1);
     }
 
     @Test
     void aWithdrawnRaiseIsNotSentAndPassesItsTurnOn() {
-        List<CompletableFuture<String>> results = raise(100, 8);
+        List<CompletableFuture<String>> results = raise(5 * AT_ONCE);
 
         changes.withdraw(partition(AT_ONCE));
         sent.get(0).complete("first");
