@@ -52,6 +52,8 @@ final class BenchIT {
     @CsvSource({
         "idle, 100 topics, '1 mirror, 100 topics, 50 groups, warm'",
         "steady, TLS, 'MirrorMaker 2: destination CPU ÷ direct'",
+        "moves, loopback, 'failback, loopback, cold'",
+        "failback, '1,000', '1,000 partitions, warm'",
         "truncations, many, 'many partitions, 50 × 2 MB: `failover --consistent`, cold'"
     })
     void aCaseFillsEveryCellOfItsRow(String name, String selected, String row) {

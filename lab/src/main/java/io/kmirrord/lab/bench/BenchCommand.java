@@ -34,8 +34,8 @@ import picocli.CommandLine.Option;
 public final class BenchCommand implements Callable<Integer> {
     private static final long FULL_MEGABYTES = 2_000;
     private static final Duration IDLE_LIMIT = Duration.ofMinutes(5);
-    private static final List<String> WITH_CASES =
-            List.of(SteadyCost.NAME, CatchUp.NAME, Truncations.NAME, Growth.NAME, "idle");
+    private static final List<String> WITH_CASES = List.of(
+            SteadyCost.NAME, CatchUp.NAME, MoveTime.NAME, FailbackTime.NAME, Truncations.NAME, Growth.NAME, "idle");
 
     private final Console console;
 
@@ -63,7 +63,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--case",
             paramLabel = "TEXT",
             description =
-                    "With --only steady, catch-up, truncations, idle or growth, run only the cases whose name contains TEXT.")
+                    "With --only steady, catch-up, moves, failback, truncations, idle or growth, run only the cases whose name contains TEXT.")
     private String cases = "";
 
     @Option(

@@ -26,6 +26,7 @@ final class Benchmarks {
         all.add(FailoverTime.SMALL);
         all.add(FailoverTime.LARGE);
         all.add(new SiteFailover());
+        all.add(new MoveTime());
         all.add(new FailbackTime());
         all.add(new FailbackBytes());
         all.add(new Truncations());

@@ -9,24 +9,34 @@ import io.kmirrord.cli.verb.Context;
 import io.kmirrord.lab.site.Cleanup;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
+import io.kmirrord.testkit.cluster.KafkaNode;
+import io.kmirrord.testkit.fault.FaultLink;
 import io.kmirrord.testkit.mirror.Daemons;
+import io.kmirrord.testkit.mirror.Release;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.admin.Admin;
 
 /** Starts two clusters that can mirror each other, and runs {@code mirrorctl} against them in this JVM. */
-record ClusterPair(Run run, Cleanup cleanup, Path dir) {
+record ClusterPair(Run run, Cleanup cleanup, Path dir, Release release) {
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     ClusterPair(Run run, Path dir) {
         this(run, run.cleanup(), dir);
+    }
+
+    ClusterPair(Run run, Cleanup cleanup, Path dir) {
+        this(run, cleanup, dir, Release.present());
     }
 
     /** A cluster. The mirror that has this cluster as its source, and the profile of that source, are named after it. */
@@ -43,6 +53,7 @@ record ClusterPair(Run run, Cleanup cleanup, Path dir) {
 
     Side start(String name, List<String> daemonJvmOptions, UnaryOperator<KafkaClusterBuilder> settings) {
         BridgedCluster started = BridgedCluster.start(
+                release,
                 settings.apply(Testbed.plainBuilder(name, dir, cleanup)),
                 daemonJvmOptions,
                 dir.resolve(name + "-mirroring"),
@@ -62,6 +73,31 @@ record ClusterPair(Run run, Cleanup cleanup, Path dir) {
                 .profiles()
                 .write(west.name(), Map.of("bootstrap.servers", west.cluster().bootstrapServers()));
         west.daemons().profiles().write(east.name(), Map.of("bootstrap.servers", eastAddress));
+    }
+
+    /** Like {@link #connect}; east's daemons reach west's only broker through the returned relay. */
+    FaultLink connectThroughRelay(Side west, Side east) throws IOException {
+        KafkaNode broker = west.cluster().node(1);
+        FaultLink relay = FaultLink.open(new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), broker.plan().port()));
+        cleanup.process(relay);
+        connect(west, east, east.cluster().bootstrapServers());
+        String addressMap = broker.address() + "=127.0.0.1:" + relay.address().getPort();
+        east.daemons()
+                .profiles()
+                .write(west.name(), Map.of("bootstrap.servers", broker.address(), "address.map", addressMap));
+        return relay;
+    }
+
+    /** Returns the equivalent of {@link #change} that starts the release's own {@code mirrorctl}, without a class archive. */
+    BiConsumer<Side, String> installed() {
+        InstalledMirrorctl mirrorctl = InstalledMirrorctl.copyTo(dir.resolve("mirrorctl"), "", release.classPath());
+        Map<String, String> environment =
+                Map.of("MIRRORCTL_CLUSTERS", dir.resolve("clusters.properties").toString());
+        return (side, line) -> {
+            run.note("mirrorctl --cluster " + side.name() + " " + line);
+            mirrorctl.seconds(environment, PATIENCE, ("--cluster " + side.name() + " " + line).split(" ", -1));
+        };
     }
 
     /** Waits for liveness: a daemon is not ready until the first mirror has created the state topic. */

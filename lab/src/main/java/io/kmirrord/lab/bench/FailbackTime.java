@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kmirrord.lab.bench.ClusterPair.Side;
 import io.kmirrord.testkit.cluster.KafkaNode;
+import io.kmirrord.testkit.mirror.Release;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -14,9 +15,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.DoubleStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
@@ -27,7 +29,17 @@ import org.apache.kafka.common.serialization.StringDeserializer;
  * one broker, and they swap roles after each round. Stateless.
  */
 final class FailbackTime implements Benchmark {
-    private static final int PARTITIONS = 10_000;
+    static final String NAME = "failback";
+
+    private static final Size LARGE = new Size("10,000 partitions", 10_000);
+    private static final Size SMALL = new Size("1,000 partitions", 1_000);
+    /** Only its failover is timed. */
+    private static final Size EARLIER = new Size(Baseline.VERSION + " with 10,000", 10_000);
+
+    private static final String PER_PARTITION = "failback per partition, ms";
+    private static final String AGAINST_BASELINE =
+            "failback of 10,000 partitions ÷ their failover with " + Baseline.VERSION;
+    private static final String AGAINST_SMALL = "failback per partition, at 10,000 ÷ at 1,000";
     private static final String FAILOVER = "failover, s";
     private static final String FAILBACK = "failback, s";
     private static final int PARTITIONS_PER_TOPIC = 10;
@@ -39,9 +51,11 @@ final class FailbackTime implements Benchmark {
     private static final String WEST = "west";
     private static final String EAST = "east";
 
+    private record Size(String row, int partitions) {}
+
     @Override
     public String name() {
-        return "failback";
+        return NAME;
     }
 
     @Override
@@ -52,22 +66,48 @@ final class FailbackTime implements Benchmark {
     @Override
     public String report(Samples samples) {
         // The rows of commands start with their name in backticks.
-        return samples.rows(row -> !row.startsWith("`"))
-                        .table("size")
-                        .value(FAILOVER, 1)
-                        .value(FAILBACK, 1)
-                        .ratio("ratio", FAILBACK, FAILOVER)
-                        .target(row -> "≤ 4")
+        Samples moves = samples.rows(row -> !row.startsWith("`"));
+        return moves.table("size").value(FAILOVER, 1).value(FAILBACK, 1).value(PER_PARTITION, 1)
+                + "\n"
+                + new Table("medians of all rounds")
+                        .put(
+                                AGAINST_BASELINE,
+                                "ratio",
+                                median(moves, LARGE, FAILBACK) / median(moves, EARLIER, FAILOVER),
+                                2)
+                        .put(AGAINST_BASELINE, "target", "≤ 4")
+                        .put(
+                                AGAINST_SMALL,
+                                "ratio",
+                                median(moves, LARGE, PER_PARTITION) / median(moves, SMALL, PER_PARTITION),
+                                2)
+                        .put(AGAINST_SMALL, "target", "≤ 1.5")
                 + "\n" + CommandLatency.table(samples.rows(row -> row.startsWith("`")), row -> "≤ 4");
+    }
+
+    /** Returns NaN without samples. Every round has new JVMs on the cluster that returns, so the first is not set apart. */
+    private static double median(Samples samples, Size size, String quantity) {
+        double[] values = DoubleStream.concat(
+                        DoubleStream.of(samples.values(size.row(), false, quantity)),
+                        DoubleStream.of(samples.values(size.row(), true, quantity)))
+                .toArray();
+        return values.length == 0 ? Double.NaN : Results.median(DoubleStream.of(values));
     }
 
     @Override
     public void measure(Run run) {
-        try {
-            WideTopics topics = WideTopics.of(run.scaled(PARTITIONS / PARTITIONS_PER_TOPIC), PARTITIONS_PER_TOPIC);
-            new Trial(run, new ClusterPair(run, run.folder()), topics, topics.partitions()).measure();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        for (Size size : run.selected(List.of(LARGE, SMALL, EARLIER), Size::row)) {
+            run.attemptWithCleanup(size.row(), cleanup -> {
+                try {
+                    WideTopics topics =
+                            WideTopics.of(run.scaled(size.partitions() / PARTITIONS_PER_TOPIC), PARTITIONS_PER_TOPIC);
+                    Release release = size.equals(EARLIER) ? Baseline.release() : Release.present();
+                    ClusterPair pair = new ClusterPair(run, cleanup, Run.folder(cleanup), release);
+                    new Trial(run, size, pair, pair.installed(), topics).measure();
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
         }
     }
 
@@ -76,23 +116,27 @@ final class FailbackTime implements Benchmark {
         return 1 + (long) OFFSETS_PER_ROUND * round;
     }
 
-    private record Trial(Run run, ClusterPair pair, WideTopics topics, List<TopicPartition> partitions) {
+    private record Trial(Run run, Size size, ClusterPair pair, BiConsumer<Side, String> mirrorctl, WideTopics topics) {
         private void measure() throws IOException {
-            run.note("starting two clusters and creating " + partitions.size() + " partitions");
+            run.note("starting two clusters and creating " + topics.partitions().size() + " partitions");
             Side west = pair.start(WEST, brokers -> brokers.heapMb(2_048));
             Side east = pair.start(EAST, brokers -> brokers.heapMb(2_048));
             pair.connect(west, east, east.cluster().bootstrapServers());
             ClusterPair.startDaemon(east);
             mirror(west, east);
+            if (size.equals(EARLIER)) {
+                failOver(west, east, 0);
+                return;
+            }
             for (int round = 0; round <= run.rounds(2) && run.hasTime(); round++) {
                 List<Side> sides = Run.inTurn(List.of(west, east), round);
-                failOverAndBack(sides.get(0), sides.get(1), round);
+                failOver(sides.get(0), sides.get(1), round);
+                failBack(sides.get(0), sides.get(1), round);
             }
         }
 
-        /** Leaves {@code lost} as the destination of {@code active}, which is the state that the next round needs. */
-        private void failOverAndBack(Side lost, Side active, int round) throws IOException {
-            pair.change(active, "pause " + lost.name() + " --topics wide-.*");
+        private void failOver(Side lost, Side active, int round) {
+            mirrorctl.accept(active, "pause " + lost.name() + " --topics wide-.*");
             topics.write(lost.cluster(), "tail of round " + round, TAIL_RECORDS);
 
             // A clean shutdown moves every recovery point to the log end, so each truncation has to lower one.
@@ -102,33 +146,49 @@ final class FailbackTime implements Benchmark {
             if (!broker.process().stop(PATIENCE)) {
                 throw new IllegalStateException("the source did not shut down within " + PATIENCE.toSeconds() + " s");
             }
-            double failover = seconds(() -> pair.change(active, "failover " + lost.name() + " --yes"));
+            double failover =
+                    run.seconds("failover", () -> mirrorctl.accept(active, "failover " + lost.name() + " --yes"));
+            run.record(size.row(), FAILOVER, round, round > 0, failover);
+        }
+
+        /** Leaves {@code lost} as the destination of {@code active}, which is the state that the next round needs. */
+        private void failBack(Side lost, Side active, int round) throws IOException {
+            KafkaNode broker = lost.cluster().node(1);
             broker.launch();
             topics.write(active.cluster(), kindAt(commonEnd(round + 1) - 1), 1);
             broker.awaitReady(PATIENCE);
             topics.awaitEnds(lost.admin(), commonEnd(round) + TAIL_RECORDS);
             ClusterPair.startDaemon(lost);
 
-            long loss = (long) TAIL_RECORDS * partitions.size();
-            double failback = seconds(() -> {
-                pair.change(active, "failback " + lost.name() + " --yes --confirm-loss " + loss);
+            long loss = (long) TAIL_RECORDS * topics.partitions().size();
+            double failback = run.seconds("failback", () -> {
+                mirrorctl.accept(active, "failback " + lost.name() + " --yes --confirm-loss " + loss);
                 topics.awaitEnds(lost.admin(), commonEnd(round + 1));
             });
             run.note("checking the records and the salvages");
             requireRecords(lost, round);
             requireSalvages(lost, active, round);
-            String row = String.format(Locale.ROOT, "%,d partitions", partitions.size());
-            run.record(row, FAILOVER, round, round > 0, failover);
-            run.record(row, FAILBACK, round, round > 0, failback);
+            run.record(
+                    size.row(),
+                    Map.of(
+                            FAILBACK,
+                            failback,
+                            PER_PARTITION,
+                            1e3 * failback / topics.partitions().size()),
+                    round,
+                    round > 0);
         }
 
         /** Leaves each partition with one mirrored record, and times the commands that read this mirror. */
         private void mirror(Side west, Side east) {
             topics.create(west.admin());
             topics.write(west.cluster(), kindAt(0), 1);
-            pair.change(east, "create west --source west --set replication.factor=1");
-            pair.change(east, "start west --topics wide-.*");
+            mirrorctl.accept(east, "create west --source west --set replication.factor=1");
+            mirrorctl.accept(east, "start west --topics wide-.*");
             topics.awaitEnds(east.admin(), 1);
+            if (!size.equals(LARGE)) {
+                return;
+            }
             run.attempt(
                     "list and describe",
                     () -> CommandLatency.timeReads(
@@ -148,7 +208,7 @@ final class FailbackTime implements Benchmark {
         /** Requires that the tails were replaced by the active cluster's records. */
         private void requireRecords(Side returned, int round) {
             // The first record, and one from each round.
-            int records = (2 + round) * partitions.size();
+            int records = (2 + round) * topics.partitions().size();
             Map<String, Object> settings = Map.of(
                     "bootstrap.servers",
                     returned.cluster().bootstrapServers(),
@@ -159,7 +219,7 @@ final class FailbackTime implements Benchmark {
             List<ConsumerRecord<String, String>> read = new ArrayList<>();
             try (KafkaConsumer<String, String> consumer =
                     new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
-                consumer.assign(partitions);
+                consumer.assign(topics.partitions());
                 Topics.await("the returned cluster's records are read", () -> {
                     consumer.poll(Duration.ofSeconds(1)).forEach(read::add);
                     return read.size() >= records;
@@ -190,7 +250,7 @@ final class FailbackTime implements Benchmark {
                                 Path.of(salvage.path("path").asText()));
                     }
                 }
-                return files.keySet().equals(Set.copyOf(partitions));
+                return files.keySet().equals(Set.copyOf(topics.partitions()));
             });
             for (Map.Entry<TopicPartition, Path> file : files.entrySet()) {
                 String content = Files.readString(file.getValue(), StandardCharsets.ISO_8859_1);
@@ -209,12 +269,6 @@ final class FailbackTime implements Benchmark {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-        }
-
-        private static double seconds(Runnable work) {
-            long startNanos = System.nanoTime();
-            work.run();
-            return (System.nanoTime() - startNanos) / 1e9;
         }
     }
 }

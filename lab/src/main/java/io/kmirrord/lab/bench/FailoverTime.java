@@ -11,14 +11,13 @@ import java.util.List;
 import java.util.Locale;
 import org.apache.kafka.clients.admin.Admin;
 
-/** Compares a failover with that of release 0.3.0, which neither flushes its stops nor confirms the result. Stateless. */
+/** Compares a failover with that of the {@link Baseline}. Stateless. */
 record FailoverTime(String name, int topics, int partitionsPerTopic, int replicas, int rounds) implements Benchmark {
     static final FailoverTime SMALL = new FailoverTime("failover", 1, 24, 3, 7);
     /** With one replica, each partition is flushed before it opens. */
     static final FailoverTime LARGE = new FailoverTime("large-failover", 1_000, 10, 1, 2);
 
-    private static final String BASELINE_COMMIT = "bea5797e4ae22e657451433a9d4ae91cbbdd154b";
-    private static final String BASELINE = "0.3.0, s";
+    private static final String BASELINE = Baseline.VERSION + ", s";
     private static final String PRESENT = "this build, s";
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
@@ -42,12 +41,9 @@ record FailoverTime(String name, int topics, int partitionsPerTopic, int replica
     @Override
     public void measure(Run run) {
         try {
-            compare(run, WideTopics.of(run.scaled(topics), partitionsPerTopic), Release.released(BASELINE_COMMIT));
+            compare(run, WideTopics.of(run.scaled(topics), partitionsPerTopic), Baseline.release());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while building 0.3.0", e);
         }
     }
 

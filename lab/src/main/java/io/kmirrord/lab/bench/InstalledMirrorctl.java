@@ -99,9 +99,13 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
 
     /** Runs a command with a longer {@code --timeout} and returns its duration. Throws unless it exits with 0. */
     double seconds(Duration timeout, String... arguments) {
+        return seconds(Map.of(), timeout, arguments);
+    }
+
+    double seconds(Map<String, String> environment, Duration timeout, String... arguments) {
         List<String> command = launcher(arguments);
         command.add("--timeout=" + timeout.toSeconds() + "s");
-        return seconds(command, Map.of(), timeout.plus(LIMIT), 0);
+        return seconds(command, environment, timeout.plus(LIMIT), 0);
     }
 
     private List<String> launcher(String... arguments) {

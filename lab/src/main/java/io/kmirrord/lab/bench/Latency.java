@@ -16,6 +16,15 @@ record Latency(double half, double most) {
         return new Latency(percentile(nanos, 50), percentile(nanos, 99));
     }
 
+    /** Names the position of the slowest write, which shows the step of a command that delayed it. */
+    static String worst(long[] nanos) {
+        int worst = 0;
+        for (int index = 1; index < nanos.length; index++) {
+            worst = nanos[index] > nanos[worst] ? index : worst;
+        }
+        return "the slowest write was number " + (worst + 1) + " of " + nanos.length;
+    }
+
     /** Returns milliseconds; percentile 100 is the maximum. */
     static double percentile(long[] nanos, int percent) {
         if (nanos.length == 0) {

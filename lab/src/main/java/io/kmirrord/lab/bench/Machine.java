@@ -48,8 +48,12 @@ final class Machine {
 
     /** Observes the machine for five seconds. The load average would still show the previous benchmark for minutes. */
     static double idlePercent() {
+        return idlePercent(IDLE_WINDOW);
+    }
+
+    static double idlePercent(Duration window) {
         Ticks before = Ticks.now();
-        Poll.until(IDLE_WINDOW, () -> false);
+        Poll.until(window, () -> false);
         return Ticks.now().idlePercentSince(before);
     }
 

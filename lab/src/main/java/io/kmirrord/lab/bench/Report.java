@@ -72,7 +72,7 @@ record Report(Results results) {
         return failures.isEmpty() ? "" : "\n### Failed\n\n* " + String.join("\n* ", failures) + "\n";
     }
 
-    /** Replaces the blocks of {@link #PAGE} that this run measured, and keeps the others. */
+    /** Replaces the blocks of {@link #PAGE} that this run measured, appends those that it lacks, and keeps the others. */
     void writeTo(Path docs) throws IOException {
         Path page = docs.resolve(PAGE);
         String text = withMachines(Files.readString(page), true);
@@ -124,8 +124,11 @@ record Report(Results results) {
         String begin = "<!-- " + name + ": written by bench/run --docs -->\n";
         int from = page.indexOf(begin);
         int to = page.indexOf(END, from);
-        if (from < 0 || to < 0) {
-            throw new IllegalStateException(PAGE + " lacks the marker " + begin.strip() + " or " + END.strip());
+        if (from < 0) {
+            return page + "\n## " + name + "\n\n" + begin + block + END;
+        }
+        if (to < 0) {
+            throw new IllegalStateException(PAGE + " lacks the marker " + END.strip() + " after " + begin.strip());
         }
         return page.substring(0, from) + begin + block + page.substring(to);
     }

@@ -2,12 +2,9 @@
 package io.kmirrord.lab.bench;
 
 import io.kmirrord.lab.bench.ClusterPair.Side;
-import io.kmirrord.testkit.cluster.KafkaNode;
-import io.kmirrord.testkit.fault.FaultLink;
+import io.kmirrord.testkit.cluster.KafkaCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +20,7 @@ final class RpoCost implements Benchmark {
     private static final String REPLICATION = "the destination's replication";
     private static final String BUDGET = "budget";
     private static final String ZERO = "limit 0";
+    private static final String FOLLOWER = "stock follower";
 
     /** Only under the first load does a request never wait for the previous one of its connection. */
     private static final List<Load> LOADS = List.of(
@@ -33,8 +31,8 @@ final class RpoCost implements Benchmark {
     private record Load(String row, int recordsPerSecond, int inFlight) {}
 
     private record Setup(Run run, ClusterPair pair, Side west, Side east, Topics source, Topics destination) {
-        PacedProducer producer(Side side, Topic topic, Map<String, Object> settings) {
-            PacedProducer producer = new PacedProducer(side.cluster().client(), settings, topic, 100);
+        PacedProducer producer(KafkaCluster cluster, Topic topic, Map<String, Object> settings) {
+            PacedProducer producer = new PacedProducer(cluster.client(), settings, topic, 100);
             run.cleanup().process(producer);
             return producer;
         }
@@ -66,6 +64,8 @@ final class RpoCost implements Benchmark {
                         .value(PLAIN, 1)
                         .value(REPLICATION, 1)
                         .value(ZERO, 1)
+                        .value(FOLLOWER, 1)
+                        .ratio("limit 0 ÷ stock follower", ZERO, FOLLOWER)
                         .ratio("limit 0 ÷ budget", ZERO, BUDGET)
                         .target(row -> "≤ 1");
     }
@@ -75,26 +75,12 @@ final class RpoCost implements Benchmark {
         ClusterPair pair = new ClusterPair(run, run.folder());
         Side west = pair.start("west", brokers -> brokers);
         Side east = pair.start("east", brokers -> brokers.brokers(3));
-        KafkaNode broker = west.cluster().node(1);
-        FaultLink relay = FaultLink.open(new InetSocketAddress(
-                InetAddress.getLoopbackAddress(), broker.plan().port()));
-        run.cleanup().process(relay);
-        relay.change(conditions -> conditions.withDelay(Duration.ofMillis(ROUND_TRIP_MS / 2)));
         try {
-            pair.connect(west, east, east.cluster().bootstrapServers());
+            pair.connectThroughRelay(west, east)
+                    .change(conditions -> conditions.withDelay(Duration.ofMillis(ROUND_TRIP_MS / 2)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        east.daemons()
-                .profiles()
-                .write(
-                        "west",
-                        Map.of(
-                                "bootstrap.servers",
-                                broker.address(),
-                                "address.map",
-                                broker.address() + "=127.0.0.1:"
-                                        + relay.address().getPort()));
         ClusterPair.startDaemon(west);
         ClusterPair.startDaemon(east);
         try (Topics source = new Topics(west.cluster());
@@ -108,15 +94,34 @@ final class RpoCost implements Benchmark {
             pair.change(east, "rpo release west --yes");
             pair.change(east, "rpo set west --max 0 --yes --topics limited");
             Topic local = destination.create("local", 1, List.of(1, 2, 3));
-            LOADS.forEach(load -> latency(setup, load, plain, limited, local));
+            Followed followed = followedAtTheSameDistance(run);
+            LOADS.forEach(load -> latency(setup, load, plain, limited, local, followed));
         }
+    }
+
+    private record Followed(KafkaCluster cluster, Topic topic) {}
+
+    /** Returns a topic of a stock cluster whose {@code acks=all} waits for a follower behind the relay. */
+    private static Followed followedAtTheSameDistance(Run run) {
+        Network network = new Network(ROUND_TRIP_MS, false);
+        Testbed testbed = Testbed.start(network, 1, Jvms.FIRST_TIER, Map.of(), run.folder(), run.cleanup());
+        testbed.daemons().close();
+        testbed.destination().close();
+        testbed.delay(network);
+        return new Followed(
+                testbed.source(),
+                testbed.sourceTopics()
+                        .create(
+                                "followed",
+                                1,
+                                List.of(Testbed.LEADER, testbed.followers().get(0))));
     }
 
     /** Small batches, because the check is per batch. Many rounds, because one varies by far more than the 5% to be resolved. */
     private static void throughput(Setup setup, Topic topic) {
         Run run = setup.run();
         PacedProducer producer = setup.producer(
-                setup.west(), topic, Map.of("batch.size", 1_000, "linger.ms", 0, "buffer.memory", 200_000));
+                setup.west().cluster(), topic, Map.of("batch.size", 1_000, "linger.ms", 0, "buffer.memory", 200_000));
         String current = UNLIMITED;
         for (int round = 0; round <= run.rounds(200) && run.hasTime(); round++) {
             for (String quantity : Run.inTurn(List.of(LIMITED, UNLIMITED), round)) {
@@ -143,14 +148,15 @@ final class RpoCost implements Benchmark {
         change.join();
     }
 
-    private static void latency(Setup setup, Load load, Topic plain, Topic limited, Topic local) {
+    private static void latency(Setup setup, Load load, Topic plain, Topic limited, Topic local, Followed followed) {
         Run run = setup.run();
         int rate = load.recordsPerSecond();
         Map<String, Object> settings = Map.of("max.in.flight.requests.per.connection", load.inFlight());
-        PacedProducer unlimited = setup.producer(setup.west(), plain, settings);
-        PacedProducer zero = setup.producer(setup.west(), limited, settings);
-        PacedProducer replicated = setup.producer(setup.east(), local, Map.of());
-        PacedProducer leaderOnly = setup.producer(setup.east(), local, Map.of("acks", "1"));
+        PacedProducer unlimited = setup.producer(setup.west().cluster(), plain, settings);
+        PacedProducer zero = setup.producer(setup.west().cluster(), limited, settings);
+        PacedProducer stock = setup.producer(followed.cluster(), followed.topic(), settings);
+        PacedProducer replicated = setup.producer(setup.east().cluster(), local, Map.of());
+        PacedProducer leaderOnly = setup.producer(setup.east().cluster(), local, Map.of("acks", "1"));
         for (int round = 0; round <= run.rounds(3) && run.hasTime(); round++) {
             double plainMs = medianMs(run, unlimited, rate);
             double replicationMs = medianMs(run, replicated, rate) - medianMs(run, leaderOnly, rate);
@@ -158,7 +164,17 @@ final class RpoCost implements Benchmark {
             double zeroMs = medianMs(run, zero, rate);
             run.record(
                     load.row(),
-                    Map.of(PLAIN, plainMs, REPLICATION, replicationMs, BUDGET, budgetMs, ZERO, zeroMs),
+                    Map.of(
+                            PLAIN,
+                            plainMs,
+                            REPLICATION,
+                            replicationMs,
+                            BUDGET,
+                            budgetMs,
+                            ZERO,
+                            zeroMs,
+                            FOLLOWER,
+                            medianMs(run, stock, rate)),
                     round,
                     round > 0);
         }

@@ -147,6 +147,21 @@ final class Run {
         requireRunning();
     }
 
+    /** Waits until the work that the last step left behind has ended, for at most 15 s multiplied by {@code --scale}. */
+    void settle() {
+        Poll.until(scaled(Duration.ofSeconds(15)), () -> Machine.idlePercent(scaled(Duration.ofSeconds(1))) >= 65);
+    }
+
+    /** Times a step. */
+    double seconds(String name, Runnable step) {
+        note("timing the " + name);
+        long stepNanos = System.nanoTime();
+        step.run();
+        double seconds = (System.nanoTime() - stepNanos) / 1e9;
+        note("the " + name + " has ended");
+        return seconds;
+    }
+
     /** Returns the contenders in the order of a round. It rotates, so that a drift favours none of them. */
     static <T> List<T> inTurn(List<T> contenders, int round) {
         List<T> order = new ArrayList<>(contenders);

@@ -135,7 +135,11 @@ final class Topics implements AutoCloseable {
     }
 
     static void await(String what, BooleanSupplier condition) {
-        if (!Poll.until(SOON, condition)) {
+        await(what, Duration.ofMillis(50), condition);
+    }
+
+    static void await(String what, Duration pause, BooleanSupplier condition) {
+        if (!Poll.until(SOON, pause, condition)) {
             throw new IllegalStateException("not within " + SOON.toSeconds() + " s: " + what);
         }
     }

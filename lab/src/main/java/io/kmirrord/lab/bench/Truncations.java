@@ -250,14 +250,9 @@ final class Truncations implements Benchmark {
             run.record(shape.text(), values, round, false);
         }
 
-        /** Also notes the position of the worst write, which shows the step of the command that delayed it. */
         private double worstMs(String name, PacedProducer producer) {
             long[] nanos = producer.flushAndTake();
-            int worst = 0;
-            for (int index = 1; index < nanos.length; index++) {
-                worst = nanos[index] > nanos[worst] ? index : worst;
-            }
-            run.note("the " + name + "'s worst write was number " + (worst + 1) + " of " + nanos.length);
+            run.note(name + ": " + Latency.worst(nanos));
             return Latency.percentile(nanos, 100);
         }
 

@@ -7,16 +7,22 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Many topics with one replica, named {@code wide-N}, whose partitions all get the same number of records. Immutable. */
@@ -91,11 +97,45 @@ record WideTopics(List<String> topics, List<TopicPartition> partitions) {
         }
     }
 
+    /** Returns the end offset of the first partition. */
+    long end(Admin admin) {
+        TopicPartition first = partitions.get(0);
+        return Topics.result(
+                        admin.listOffsets(Map.of(first, OffsetSpec.latest())).partitionResult(first))
+                .offset();
+    }
+
+    /** Throws unless a consumer finds the first record of a {@link #write} at an offset of every partition. */
+    void requireRecord(KafkaCluster cluster, long offset, String kind) {
+        Set<TopicPartition> unread = new HashSet<>(partitions);
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
+                Map.of("bootstrap.servers", cluster.bootstrapServers(), "max.poll.records", partitions.size()),
+                new StringDeserializer(),
+                new StringDeserializer())) {
+            consumer.assign(partitions);
+            partitions.forEach(partition -> consumer.seek(partition, offset));
+            Topics.await("every partition has a record at offset " + offset, () -> {
+                for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofSeconds(1))) {
+                    TopicPartition partition = new TopicPartition(record.topic(), record.partition());
+                    if (unread.remove(partition)
+                            && (record.offset() != offset || !record.value().equals(value(kind, partition, 0)))) {
+                        throw new IllegalStateException(
+                                partition + " holds " + record.value() + " at offset " + record.offset()
+                                        + " instead of " + value(kind, partition, 0) + " at offset " + offset);
+                    }
+                }
+                return unread.isEmpty();
+            });
+        }
+    }
+
     void awaitEnds(Admin admin, long end) {
         Map<TopicPartition, OffsetSpec> latest =
                 partitions.stream().collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.latest()));
+        // Each poll costs the brokers CPU time in proportion to the partitions.
         Topics.await(
                 "every partition ends at offset " + end,
+                Duration.ofMillis(50 + partitions.size() / 10),
                 () -> admin.listOffsets(latest)
                         .all()
                         .toCompletionStage()

@@ -262,7 +262,7 @@ final class ReportTest {
     }
 
     @Test
-    void everyBenchmarkHasABlockAndToleratesMissingSamples() throws Exception {
+    void everyBenchmarkGetsABlockAndToleratesMissingSamples() throws Exception {
         Path page = guide();
         for (Benchmark benchmark : Benchmarks.all()) {
             List<Sample> samples = List.of(new Sample(benchmark.name(), "row", "quantity", 1, true, 1));
