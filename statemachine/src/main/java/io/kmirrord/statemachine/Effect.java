@@ -17,7 +17,7 @@ import java.util.List;
  *   <li>Only the last effect of a list that has a result responds with an event; any effect may respond with {@link Event.EffectFailed},
  *     after which the rest of the list is dropped.
  *   <li>{@link PersistState} is retried until acknowledged; it is abandoned only when leadership is lost.
- *   <li>{@link AnnounceState} counts as acknowledged once the writer has it. Its record is written before the daemon's later records of the
+ *   <li>{@link AnnounceState} counts as acknowledged immediately. Its record is written before the daemon's later records of the
  *     partition, or never.
  * </ol> Each effect is idempotent: after a crash between any two, the last persisted state is entered again and requests the same effects.
  */

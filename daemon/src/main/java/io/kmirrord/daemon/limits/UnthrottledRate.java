@@ -16,6 +16,8 @@ final class UnthrottledRate {
     static final int VALID_SECONDS = 1_200;
     /** Fetches are not spread evenly, so a throttled second can stay below its limit. */
     private static final double NEAR_THE_LIMIT = 0.7;
+    /** Per second. An estimate that is too high would keep the limit from holding the catch-up back, and so prevent its measurement. */
+    private static final double DECAY = 0.99;
 
     private boolean measuring;
     private int measuredSeconds;
@@ -42,7 +44,7 @@ final class UnthrottledRate {
             measure(speed + paid);
         } else if (ageSeconds >= VALID_SECONDS) {
             // Until the measurement, what a catch-up has reached is the best estimate.
-            bytesPerSecond = Math.max(bytesPerSecond, speed + paid);
+            bytesPerSecond = Math.max(bytesPerSecond * DECAY, speed + paid);
             measuring = limit > 0 && speed >= NEAR_THE_LIMIT * limit && ++heldSeconds >= HELD_SECONDS;
             measuredSeconds = 0;
             measuredSum = 0;

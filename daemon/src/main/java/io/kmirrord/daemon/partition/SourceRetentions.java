@@ -51,6 +51,7 @@ final class SourceRetentions {
 
     synchronized void forget(Set<String> topics) {
         readings.keySet().removeAll(topics);
+        wanted.removeAll(topics);
     }
 
     private void read(Set<String> topics) {
@@ -66,8 +67,11 @@ final class SourceRetentions {
     }
 
     private synchronized void store(Set<String> topics, Map<String, ConfigAnswer> responses) {
-        topics.forEach(topic -> readings.put(topic, new Reading(retention(responses.get(topic)), nanos.getAsLong())));
-        wanted.removeAll(topics);
+        for (String topic : topics) {
+            if (wanted.remove(topic)) {
+                readings.put(topic, new Reading(retention(responses.get(topic)), nanos.getAsLong()));
+            }
+        }
         reading = false;
     }
 

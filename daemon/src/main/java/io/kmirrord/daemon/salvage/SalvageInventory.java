@@ -4,6 +4,7 @@ package io.kmirrord.daemon.salvage;
 import io.kmirrord.daemon.dispatch.NodeRequests;
 import io.kmirrord.daemon.salvage.InventoryPlan.Seen;
 import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -55,6 +56,10 @@ public final class SalvageInventory {
     /** Whether the next round lists all folders: the first, and one that follows a failure. */
     private boolean listAll = true;
 
+    /** The mirrors and generations of those salvages, and whether one is of a rewind. */
+    private final Set<String> starts = new HashSet<>();
+
+    private boolean rewinds;
     private boolean due;
     private boolean running;
     private boolean again;
@@ -81,6 +86,8 @@ public final class SalvageInventory {
     public void saved(SalvageManifest salvage) {
         queue.post(() -> {
             changed.add(SalvageStore.folderOf(salvage.value()));
+            starts.add(salvage.key().mirror() + " " + salvage.value().generation());
+            rewinds |= salvage.value().reason() == SalvageReason.REWIND;
             within(GATHER);
         });
     }
@@ -96,9 +103,13 @@ public final class SalvageInventory {
         }
     }
 
+    /**
+     * The sync of group offsets learns of a truncation from the inventory. So only the salvages of one start, whose partitions wait for
+     * each other anyway, keep each other waiting.
+     */
     private void gather(int known, long deadlineNanos) {
         int now = changed.size();
-        if (now > known && System.nanoTime() - deadlineNanos < 0) {
+        if (now > known && starts.size() == 1 && !rewinds && System.nanoTime() - deadlineNanos < 0) {
             queue.schedule(() -> gather(now, deadlineNanos), GATHER);
         } else {
             round();
@@ -116,6 +127,8 @@ public final class SalvageInventory {
         boolean all = listAll;
         Set<Path> folders = Set.copyOf(changed);
         changed.clear();
+        starts.clear();
+        rewinds = false;
         CompletableFuture<Void> round = topic.readToEnd(view -> Seen.of(view, nodeId, store.nowMs()))
                 .thenApplyAsync(seen -> work(seen, all, folders), io)
                 .thenCompose(this::write);

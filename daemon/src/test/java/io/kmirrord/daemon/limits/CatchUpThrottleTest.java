@@ -175,6 +175,20 @@ final class CatchUpThrottleTest {
     }
 
     @Test
+    void aBurstBeforeTheProducersArriveDoesNotEndYielding() {
+        harmful = MB;
+        requests = 0;
+        possible = 1_000 * MB;
+        run(1);
+        possible = 250 * MB;
+        requests = 500;
+
+        run(120);
+
+        assertThat(run(60)).isBetween(0.4 * possible, 0.5 * possible);
+    }
+
+    @Test
     void shortCatchUpsAreNeverUnthrottled() {
         harmful = MB;
         for (int catchUp = 0; catchUp < 100; catchUp++) {

@@ -65,6 +65,15 @@ final class SourceRetentionsTest {
     }
 
     @Test
+    void aTopicThatIsForgottenDuringItsRequestIsNotKept() {
+        retentions.of("gone");
+        retentions.forget(Set.of("gone"));
+        response.complete(Map.of());
+
+        assertThat(retentions.of("gone")).isEqualTo(Retention.FOREVER);
+    }
+
+    @Test
     void topicsThatArriveDuringARequestShareTheNext() {
         List.of("a", "b", "c").forEach(retentions::of);
         response.complete(Map.of());
