@@ -77,8 +77,8 @@ final class BulkMovesIT {
         logRequestsOfEast("WARN");
         // Each partition records six states, changes its fence and epoch six times, and looks up the source twenty
         // times.
-        assertThat(transactions() - transactions).as("state transactions").isBetween(1, COUNT / 3);
-        assertThat(controllerCalls(brokers)).as("metadata writes").isBetween(1L, COUNT / 2L);
+        assertThat(transactions() - transactions).as("state transactions").isBetween(1, COUNT / 4);
+        assertThat(controllerCalls(brokers)).as("metadata writes").isBetween(1L, COUNT / 4L);
         String ofTheMirror = "\"clientId\":\"kmirrord-east\",\"requestApiKeyName\":\"";
         assertThat(source.count(ofTheMirror + "(LIST_OFFSETS|OFFSET_FOR_LEADER_EPOCH)"))
                 .as("offset lookups")
