@@ -182,6 +182,9 @@ record Throughput(List<Case> cases, boolean quick) implements Benchmark {
                 "kmirrord ÷ follower",
                 Speed.quantity(Kmirrord.NAME, Speed.RATE),
                 Speed.quantity(Follower.NAME, Speed.RATE));
+        if (hasOnlyOtherCases(samples)) {
+            return "Throughput in MB/s.\n\n" + speeds;
+        }
         return """
                 ![Throughput, MB/s](%s)
 
@@ -198,6 +201,12 @@ record Throughput(List<Case> cases, boolean quick) implements Benchmark {
                 CPU seconds per GB and peak memory in MB, for %s.
 
                 %s""".formatted(SPEED_CHART, COST_CHART, ratios(samples), speeds, BASE.text(), costs(samples));
+    }
+
+    /** The ratios, costs and charts are about the cases that the targets refer to. */
+    private static boolean hasOnlyOtherCases(Samples samples) {
+        return TARGETS.stream()
+                .allMatch(each -> samples.rows(each.text()::equals).all().isEmpty());
     }
 
     private static Table ratios(Samples samples) {
@@ -250,9 +259,13 @@ record Throughput(List<Case> cases, boolean quick) implements Benchmark {
 
     @Override
     public Map<String, Svg> images(Samples samples) {
-        return Map.of(
-                SPEED_CHART, chart(samples, "Throughput, MB/s", Speed.RATE),
-                COST_CHART, chart(samples, "CPU time of all processes, seconds per GB", Speed.ALL_CPU));
+        return hasOnlyOtherCases(samples)
+                ? Map.of()
+                : Map.of(
+                        SPEED_CHART,
+                        chart(samples, "Throughput, MB/s", Speed.RATE),
+                        COST_CHART,
+                        chart(samples, "CPU time of all processes, seconds per GB", Speed.ALL_CPU));
     }
 
     private static Svg chart(Samples samples, String title, String measure) {
