@@ -37,6 +37,7 @@ final class Advice {
             "history",
             "diff",
             "check",
+            "export",
             "plan failover",
             "plan promote",
             "plan switchover",
@@ -52,6 +53,9 @@ final class Advice {
 
     /** The history's faults cause an unreachable cluster or a timeout. */
     private static final Set<Integer> NO_RESPONSE = Set.of(5, 6);
+
+    /** The error of a command that has passed its checks, and was not confirmed at its prompt. */
+    private static final String NOT_CONFIRMED = "mirrorctl: KM2025";
 
     /** The errors with which a plan names an obstacle of its move. */
     private static final Pattern OBJECTION = Pattern.compile("KM20(28|30|31|34|40)");
@@ -69,8 +73,8 @@ final class Advice {
         /** The state changed before the command ran. */
         WITHDRAWN,
         PRECONDITION,
-        /** It has a placeholder, or no form that changes nothing. */
-        ONLY_PARSED,
+        /** It has no form that changes nothing, or a placeholder without a value. */
+        UNCHECKED,
         MALFORMED
     }
 
@@ -136,7 +140,7 @@ final class Advice {
             String cluster, Console result, Optional<List<String>> query, Function<List<String>, Console> mirrorctl) {
         for (PrintedCommand command : PrintedCommand.in(result)) {
             if (!command.isReference() && seen.add(cluster + command.line() + command.hasPrecondition())) {
-                Outcome outcome = outcome(cluster, command, query, mirrorctl);
+                Outcome outcome = outcome(cluster, command, result, query, mirrorctl);
                 counts.merge(outcome, 1, Integer::sum);
                 notes.accept("printed on %s, %s: %s".formatted(cluster, outcome, command));
             }
@@ -146,42 +150,64 @@ final class Advice {
     private Outcome outcome(
             String cluster,
             PrintedCommand command,
+            Console printed,
             Optional<List<String>> query,
             Function<List<String>, Console> mirrorctl) {
-        Parsed parsed;
+        List<String> words = on(cluster, command.words());
         try {
-            parsed = parse(on(cluster, command.words()));
+            parse(words);
         } catch (CommandLine.ParameterException e) {
             violations.accept("a printed command does not parse (%s): %s".formatted(e.getMessage(), command));
             return Outcome.MALFORMED;
         }
-        if (command.placeholders().contains("MIRROR")) {
+        if (words.contains("MIRROR")) {
             violations.accept("a printed command does not name its mirror: " + command);
             return Outcome.MALFORMED;
         }
-        if (parsed.harmless().isEmpty() || !command.placeholders().isEmpty()) {
-            return Outcome.ONLY_PARSED;
+        List<List<String>> lines = new Placeholders(cluster, printed, mirrorctl)
+                .fill(words).stream()
+                        .flatMap(line -> parse(line).harmless().stream())
+                        .toList();
+        for (List<String> line : lines) {
+            Outcome outcome = judge(command, line, tried.computeIfAbsent(line, mirrorctl));
+            if (outcome != Outcome.REJECTED) {
+                return outcome;
+            }
         }
-        List<String> line = parsed.harmless().get();
-        Console result = tried.computeIfAbsent(line, mirrorctl);
-        if (!REJECTED.contains(result.exitCode())) {
-            return NO_RESPONSE.contains(result.exitCode()) ? Outcome.NO_RESPONSE : Outcome.ACCEPTED;
-        }
-        if (line.contains("plan") && result.exitCode() == REFUSED && namesObstacle(result)) {
-            return Outcome.OBJECTED;
-        }
-        if (command.hasPrecondition() && result.exitCode() == REFUSED) {
+        if (lines.isEmpty() && command.hasPrecondition()) {
             return Outcome.PRECONDITION;
         }
         // The daemons change the state too, so the query must print the command both before and after a rejection.
         if (query.isPresent()
                 && !PrintedCommand.in(mirrorctl.apply(query.get())).contains(command)) {
-            tried.remove(line);
+            lines.forEach(tried::remove);
             return Outcome.WITHDRAWN;
         }
+        if (lines.isEmpty()) {
+            violations.accept("a printed command has no harmless form, or a placeholder without a value: " + command);
+            return Outcome.UNCHECKED;
+        }
+        List<String> line = lines.get(0);
+        Console result = tried.computeIfAbsent(line, mirrorctl);
         violations.accept("a printed command is rejected: %s%nmirrorctl %s: exit %d%n%s%s"
                 .formatted(command, String.join(" ", line), result.exitCode(), result.err(), result.out()));
         return Outcome.REJECTED;
+    }
+
+    private static Outcome judge(PrintedCommand command, List<String> line, Console result) {
+        if (!REJECTED.contains(result.exitCode())) {
+            return NO_RESPONSE.contains(result.exitCode()) ? Outcome.NO_RESPONSE : Outcome.ACCEPTED;
+        }
+        if (result.exitCode() != REFUSED) {
+            return Outcome.REJECTED;
+        }
+        if (line.contains("rpo") && result.err().contains(NOT_CONFIRMED)) {
+            return Outcome.ACCEPTED;
+        }
+        if (line.contains("plan") && namesObstacle(result)) {
+            return Outcome.OBJECTED;
+        }
+        return command.hasPrecondition() ? Outcome.PRECONDITION : Outcome.REJECTED;
     }
 
     private static boolean namesObstacle(Console plan) {
@@ -211,6 +237,11 @@ final class Advice {
         }
         if (dryRun != null && !dryRun.hidden()) {
             return new Parsed(true, Optional.of(join(line, List.of("--dry-run"))));
+        }
+        // These check the state on both clusters before their prompt, which a history never confirms.
+        if (verb.startsWith("rpo ")) {
+            line.remove("--yes");
+            return new Parsed(true, Optional.of(line));
         }
         // These are rejected for an unknown mirror or topic, as describe is.
         if (verb.equals("sync") || verb.equals("verify")) {

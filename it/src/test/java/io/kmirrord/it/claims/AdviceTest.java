@@ -15,10 +15,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class AdviceTest {
     private static final Console REJECTION = new Console(3, "", "mirrorctl: KM2009");
     private static final String RESUME = "--cluster east resume west --dry-run";
+    private static final String MIRRORS = "--cluster east describe -o json";
 
     private final List<String> violations = new ArrayList<>();
     private final List<String> ran = new ArrayList<>();
-    private final Map<String, Console> results = new HashMap<>();
+    private final Map<String, Console> results = new HashMap<>(Map.of(MIRRORS, new Console(0, """
+            {"mirrors": [
+              {"mirror": "east", "topics": [{"topic": "east.c"}]},
+              {"mirror": "west", "excludes": ["tmp.*"], "topics": [{"topic": "west.a"}, {"topic": "west.b"}]}]}
+            """, "")));
     private final Advice advice = new Advice(note -> {}, violations::add);
 
     private Console run(List<String> line) {
@@ -72,7 +77,7 @@ final class AdviceTest {
                 "start the daemons, then run `mirrorctl resume west`",
                 "When west is back, run `mirrorctl resume west`.",
                 "run `mirrorctl resume west` once the disk has space",
-                "run `mirrorctl resume west --topics TOPIC`",
+                "run `mirrorctl pause west`, test, and run `mirrorctl resume west`",
                 "end the pause with `mirrorctl resume`"
             })
     void aCommandThatIsNotMeantToRunYetMayBeRejected(String out) {
@@ -120,7 +125,7 @@ final class AdviceTest {
                 `mirrorctl promote west --accept PAUSED`
                 `mirrorctl plan switchover west --prepare`
                 `mirrorctl sync west`
-                `mirrorctl state import backup.jsonl`
+                `mirrorctl rpo set west --max 5s --yes`
                 """);
         assertThat(violations).isEmpty();
         assertThat(ran)
@@ -128,7 +133,61 @@ final class AdviceTest {
                         "--cluster west failover east --topics a b,it's --yes --dry-run",
                         "--cluster east promote west --accept PAUSED --dry-run",
                         "--cluster east plan switchover west",
-                        "--cluster east describe west");
+                        "--cluster east describe west",
+                        "--cluster east rpo set west --max 5s");
+    }
+
+    @Test
+    void aCommandWithoutADryRunMustReachItsPrompt() {
+        results.put("--cluster east rpo set west", new Console(3, "", "mirrorctl: KM2025: not confirmed"));
+        results.put("--cluster east rpo release west", new Console(3, "", "mirrorctl: KM2051: a is writable"));
+        describe("run `mirrorctl rpo set west` again, or `mirrorctl rpo release west`");
+        assertThat(violations).singleElement().asString().contains("is rejected", "rpo release west: exit 3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run `mirrorctl state import backup.jsonl`", "run `mirrorctl apply -f FILE`"})
+    void aCommandThatCannotBeCheckedIsAViolation(String out) {
+        describe(out);
+        assertThat(violations).singleElement().asString().contains("has no harmless form");
+        assertThat(ran).containsExactly("--cluster east describe west");
+    }
+
+    @Test
+    void placeholdersGetTheValuesOfTheHistory() {
+        describe("""
+                west.b differs
+                `mirrorctl explain TOPIC`
+                `mirrorctl start west --topics PATTERN,...`
+                `mirrorctl config west --remove-exclude PATTERN`
+                `mirrorctl config west --set check.dismissed=quotas,ITEM`
+                `mirrorctl --cluster west salvage replay east --peer SOURCE`
+                `mirrorctl --cluster SOURCE rpo release west --topics SOURCE_TOPICS --force`
+                `mirrorctl promote west --accept PAUSED,RETAINS_LESS`
+                """);
+        assertThat(violations).isEmpty();
+        assertThat(ran)
+                .filteredOn(line -> !line.equals(MIRRORS))
+                .containsExactly(
+                        "--cluster east explain west.b",
+                        "--cluster east start west --topics west.b --dry-run",
+                        "--cluster east config west --remove-exclude tmp.* --dry-run",
+                        "--cluster east config west --set check.dismissed=quotas,drill --dry-run",
+                        "--cluster west salvage replay east --peer east --dry-run",
+                        "--cluster west rpo release west --topics b --force",
+                        "--cluster east promote west --accept PAUSED,RETAINS_LESS --dry-run");
+    }
+
+    @Test
+    void aCommandMustBeAcceptedForOneTopicOfItsMirror() {
+        results.put("--cluster east resume west --topics west.a --dry-run", REJECTION);
+        describe("run `mirrorctl resume west --topics TOPIC`");
+        assertThat(violations).isEmpty();
+
+        results.put("--cluster east pause west --topics west.a --dry-run", REJECTION);
+        results.put("--cluster east pause west --topics west.b --dry-run", REJECTION);
+        describe("run `mirrorctl pause west --topics TOPIC`");
+        assertThat(violations).singleElement().asString().contains("is rejected", "pause west --topics west.a");
     }
 
     @Test

@@ -25,11 +25,10 @@ record PrintedCommand(String line, String before, String after) {
     private static final Pattern WORD = Pattern.compile("(?:'[^']*'|\\\\.|[^\\s'])+");
     private static final Pattern QUOTING = Pattern.compile("'([^']*)'|\\\\(.)");
 
-    /** The codes after {@code --accept} are values. */
-    private static final Pattern PLACEHOLDER = Pattern.compile("(?<!--accept )(?<=[ =])[A-Z][A-Z_]+(?=$|[ ,:=])");
-
+    /** The ellipsis is an earlier command of the clause. */
     private static final Pattern EARLIER_STEP =
-            Pattern.compile("(?i)\\b(if|when|once|after|unless|while|then|otherwise|until)\\b");
+            Pattern.compile("(?i)\\b(if|when|once|after|unless|while|then|otherwise|until)\\b|….*, and run $");
+
     private static final Pattern LATER_CONDITION = Pattern.compile("\\b(if|when|once|after|unless)\\b");
 
     /** This only asks what the operator wants, so the command must work already. */
@@ -77,11 +76,6 @@ record PrintedCommand(String line, String before, String after) {
     boolean hasPrecondition() {
         return EARLIER_STEP.matcher(INTENT.matcher(before).replaceAll("")).find()
                 || LATER_CONDITION.matcher(after).find();
-    }
-
-    /** Returns the words in capitals that the operator must replace. */
-    List<String> placeholders() {
-        return PLACEHOLDER.matcher(line).results().map(MatchResult::group).toList();
     }
 
     /** Returns whether the text only refers to a command by its name, as in "correct it with `mirrorctl config`". */
