@@ -7,6 +7,7 @@ import io.kmirrord.statetopic.StateTopicException.Reason;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Finds the reason why a cluster does not respond to Kafka's clients. Stateless; blocks for some seconds at most. */
@@ -25,7 +26,7 @@ public final class ConnectionCheck {
         for (String address : BootstrapAddresses.of(config.clientProperties())) {
             try {
                 Optional<String> spoken = ListenerProbe.protocol(address);
-                if (spoken.isPresent() && !spoken.get().equalsIgnoreCase(configured)) {
+                if (spoken.isPresent() && !fits(spoken.get(), configured.toUpperCase(Locale.ROOT))) {
                     throw new StateTopicException(
                             Reason.LOGIN_REFUSED,
                             address + " uses " + spoken.get() + ", but this client's security.protocol is "
@@ -37,5 +38,9 @@ public final class ConnectionCheck {
             }
         }
         return problems;
+    }
+
+    private static boolean fits(String spoken, String configured) {
+        return spoken.equals(ListenerProbe.ANY_TLS) ? configured.endsWith("SSL") : spoken.equals(configured);
     }
 }

@@ -24,6 +24,9 @@ import javax.net.ssl.X509TrustManager;
  * different protocol closes the connection, and they retry until they time out. Stateless; blocks.
  */
 public final class ListenerProbe {
+    /** A TLS listener that does not respond to the probe, because it requires a client certificate or is slow. */
+    static final String ANY_TLS = "SSL or SASL_SSL";
+
     private static final int CONNECT_MS = 1_000;
     private static final int ANSWER_MS = 3_000;
     private static final int CORRELATION = 0x6b6d;
@@ -37,7 +40,7 @@ public final class ListenerProbe {
     private ListenerProbe() {}
 
     /**
-     * Returns a listener's protocol: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL; empty if it is none of them. Brokers log it as a failed
+     * Returns a listener's protocol: PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL or {@link #ANY_TLS}; empty if it is none of them. Brokers log it as a failed
      * authentication.
      *
      * @param address host:port
@@ -83,8 +86,8 @@ public final class ListenerProbe {
             } catch (IOException e) {
                 return Optional.empty();
             }
-            // A listener that does not respond is waiting for a client certificate.
-            return Optional.of(hasSasl(socket).orElse(false) ? "SASL_SSL" : "SSL");
+            return Optional.of(
+                    hasSasl(socket).map(sasl -> sasl ? "SASL_SSL" : "SSL").orElse(ANY_TLS));
         }
     }
 

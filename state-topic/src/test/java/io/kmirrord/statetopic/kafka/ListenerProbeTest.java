@@ -20,6 +20,7 @@ import java.util.Map;
 import javax.net.ServerSocketFactory;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLServerSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,7 +33,11 @@ final class ListenerProbeTest {
         private final ServerSocket server;
 
         Listener(ServerSocketFactory sockets, short error) throws IOException {
-            server = sockets.createServerSocket(0, 10, InetAddress.getLoopbackAddress());
+            this(sockets.createServerSocket(0, 10, InetAddress.getLoopbackAddress()), error);
+        }
+
+        Listener(ServerSocket server, short error) {
+            this.server = server;
             Threads.start("listener", () -> {
                 while (!server.isClosed()) {
                     serveOne(error);
@@ -92,6 +97,21 @@ final class ListenerProbeTest {
             assertThat(ListenerProbe.protocol(ssl.address())).hasValue("SSL");
             assertThat(ListenerProbe.protocol(saslSsl.address())).hasValue("SASL_SSL");
             aMissingAnswerIsExplained(plaintext.address(), saslSsl.address());
+        }
+    }
+
+    @Test
+    void aListenerThatRequiresACertificateFitsBothProtocolsWithTls(@TempDir Path dir) throws Exception {
+        var socket = (SSLServerSocket) tls(dir).createServerSocket(0, 10, InetAddress.getLoopbackAddress());
+        socket.setNeedClientAuth(true);
+        try (var listener = new Listener(socket, UNSUPPORTED_SASL_MECHANISM)) {
+            for (String protocol : List.of("SSL", "SASL_SSL")) {
+                assertThat(ConnectionCheck.explain(StateTopicConfig.of(
+                                Map.of("bootstrap.servers", listener.address(), "security.protocol", protocol))))
+                        .isEmpty();
+            }
+            assertThatThrownBy(() -> ConnectionCheck.explain(StateTopicConfig.of(listener.address())))
+                    .hasMessageContaining("uses SSL or SASL_SSL");
         }
     }
 
