@@ -8,17 +8,23 @@ import io.kmirrord.bridge.files.OperatorFiles;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.daemon.config.DaemonConfig;
 import io.kmirrord.it.fixture.Console;
+import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.ToolRun;
 import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.testkit.cluster.KafkaClassPath;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
+import io.kmirrord.testkit.mirror.BridgeJar;
+import io.kmirrord.testkit.mirror.Bridges;
+import io.kmirrord.testkit.mirror.Daemons;
+import io.kmirrord.testkit.process.JavaCommand;
 import io.kmirrord.testkit.security.CertificateAuthority;
 import io.kmirrord.testkit.security.SecuredListeners;
 import io.kmirrord.testkit.security.SecuredListeners.Listener;
 import io.kmirrord.testkit.security.TokenServer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,9 +44,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -332,6 +340,81 @@ final class SetupIT {
                     "sasl.oauthbearer.token.endpoint.url", tokens.url()));
         }
         return client;
+    }
+
+    @Test
+    void withoutSecurityTheGeneratedFilesMirrorInBothDirections() throws Exception {
+        List<KafkaCluster> both = CLUSTERS.both(
+                () -> CLUSTERS.start("west", KafkaCluster.builder()),
+                () -> CLUSTERS.start("east", KafkaCluster.builder()),
+                List::of);
+        KafkaCluster west = both.get(0);
+        KafkaCluster east = both.get(1);
+        Records.create(west, "orders", 1, 1);
+        Records.write(west, "orders", 1, 10);
+        Path site = dir.resolve("site");
+        operate("east setup --bootstrap-server " + east.bootstrapServers() + " --peer west --peer-bootstrap-server "
+                + west.bootstrapServers() + " --topics orders --offset-gap 0 --out " + site);
+        assertThat(dir.resolve("site-secrets")).doesNotExist();
+        assertThat(site.resolve("east/grants.sh")).doesNotExist();
+        CLUSTERS.both(() -> install(west, east), () -> install(east, west), List::of);
+
+        operate("east apply -f " + site.resolve("mirrors.yaml"));
+        operate("east start west");
+        operate("east plan switchover west --prepare");
+        operate("east switchover west --yes");
+        Records.write(east, "orders", 1, 10);
+        try (Admin onWest = west.admin();
+                Admin onEast = east.admin()) {
+            long end = endOffset(onEast);
+            assertThat(end).isGreaterThanOrEqualTo(20);
+            await().atMost(SOON).until(() -> endOffset(onWest) == end);
+        }
+    }
+
+    private void operate(String line) {
+        Path clusters = dir.resolve("site/clusters.properties");
+        Console run = Console.in(
+                Files.exists(clusters)
+                        ? Map.of("MIRRORCTL_CLUSTERS", clusters.toString())
+                        : Map.of("HOME", dir.toString()),
+                ("--cluster " + line).split(" ", -1));
+        assertThat(run.exitCode()).as("%s: %s", line, run).isZero();
+    }
+
+    private static long endOffset(Admin admin) throws Exception {
+        TopicPartition orders = new TopicPartition("orders", 0);
+        return admin.listOffsets(Map.of(orders, OffsetSpec.latest()))
+                .partitionResult(orders)
+                .get()
+                .offset();
+    }
+
+    /** Does what the installation script and the restart do, with this machine's own socket and user. */
+    private Daemons install(KafkaCluster cluster, KafkaCluster peer) {
+        Map<String, String> bridge = new HashMap<>(generated(cluster, "bridge.properties"));
+        bridge.keySet().removeAll(List.of("socket.path", "allowed.users"));
+        Bridges bridges = new Bridges(BridgeJar.find(), CLUSTERS.socketDir(), bridge);
+        bridges.installIn(cluster.node(1))
+                .reconfigure(options -> generated(cluster, "server.properties").forEach(options::property))
+                .restart();
+        Daemons daemons = CLUSTERS.manage(new Daemons(
+                cluster,
+                bridges,
+                cluster.dir().resolve("daemons"),
+                JavaCommand.ownClassPath(),
+                generated(cluster, "main.properties")));
+        daemons.profiles().write(peer.name(), generated(cluster, "sources/" + peer.name() + ".properties"));
+        return daemons.start();
+    }
+
+    private Map<String, String> generated(KafkaCluster cluster, String file) {
+        try {
+            return OperatorFiles.properties(
+                    Files.readString(dir.resolve("site").resolve(cluster.name()).resolve(file)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test
