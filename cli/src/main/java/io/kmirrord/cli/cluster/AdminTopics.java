@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -45,6 +46,7 @@ final class AdminTopics implements TopicLookup {
 
     private final Admin admin;
     private final Duration limit;
+    private final Set<String> deniedConfigs = ConcurrentHashMap.newKeySet();
 
     /** @throws io.kmirrord.cli.io.CliException BAD_CLIENT_CONFIG; LOGIN_REFUSED or UNREACHABLE for a token endpoint or KDC */
     AdminTopics(StateTopicConfig config) {
@@ -161,17 +163,22 @@ final class AdminTopics implements TopicLookup {
 
     @Override
     public Map<String, Integer> minInSync(Collection<String> topics) {
-        return MinInSync.read(admin, topics);
+        return MinInSync.of(configs(topics));
+    }
+
+    @Override
+    public Set<String> deniedConfigs() {
+        return Set.copyOf(deniedConfigs);
     }
 
     @Override
     public Map<String, Map<String, String>> configs(Collection<String> topics) {
-        return TopicConfigs.read(admin, topics);
+        return TopicConfigs.read(admin, topics, deniedConfigs);
     }
 
     @Override
     public Map<String, Map<String, String>> ownConfigs(Collection<String> topics) {
-        return TopicConfigs.own(admin, topics);
+        return TopicConfigs.own(admin, topics, deniedConfigs);
     }
 
     private static DestinationTopic facts(TopicDescription topic) {

@@ -344,8 +344,12 @@ public final class Destination implements AutoCloseable {
         if (!hidden.isEmpty()) {
             all.add("leaders are unknown for " + Plural.of(hidden.size(), "topic") + ", including "
                     + hidden.iterator().next() + ": "
-                    + caller().needs(Permission.DESCRIBE_TOPICS.on(
-                            hidden.iterator().next())));
+                    + caller().needs(Permission.DESCRIBE_TOPICS.onAll(hidden)));
+        }
+        Set<String> denied = topics.deniedConfigs();
+        if (!denied.isEmpty()) {
+            all.add("the configs of " + Plural.of(denied.size(), "topic") + " are unknown: "
+                    + caller().needs(Permission.DESCRIBE_TOPIC_CONFIGS.onAll(denied)));
         }
         return all;
     }

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.cluster;
 
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.config.TopicConfig;
 
 /** Reads {@code min.insync.replicas} of destination topics. */
@@ -12,9 +10,9 @@ final class MinInSync {
     private MinInSync() {}
 
     /** See {@link TopicLookup#minInSync}. */
-    static Map<String, Integer> read(Admin admin, Collection<String> topics) {
+    static Map<String, Integer> of(Map<String, Map<String, String>> topics) {
         Map<String, Integer> found = new HashMap<>();
-        TopicConfigs.read(admin, topics).forEach((topic, configs) -> {
+        topics.forEach((topic, configs) -> {
             String minimum = configs.get(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG);
             if (minimum != null) {
                 found.put(topic, Integer.valueOf(minimum.trim()));

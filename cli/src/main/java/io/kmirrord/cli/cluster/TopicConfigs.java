@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -14,6 +15,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,18 +29,18 @@ final class TopicConfigs {
 
     private TopicConfigs() {}
 
-    /** See {@link TopicLookup#configs}. */
-    static Map<String, Map<String, String>> read(Admin admin, Collection<String> topics) {
-        return read(admin, topics, entry -> true);
+    /** See {@link TopicLookup#configs}. Adds the topics whose configs the caller may not read to {@code denied}. */
+    static Map<String, Map<String, String>> read(Admin admin, Collection<String> topics, Set<String> denied) {
+        return read(admin, topics, denied, entry -> true);
     }
 
     /** See {@link TopicLookup#ownConfigs}. */
-    static Map<String, Map<String, String>> own(Admin admin, Collection<String> topics) {
-        return read(admin, topics, entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG);
+    static Map<String, Map<String, String>> own(Admin admin, Collection<String> topics, Set<String> denied) {
+        return read(admin, topics, denied, entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG);
     }
 
     private static Map<String, Map<String, String>> read(
-            Admin admin, Collection<String> topics, Predicate<ConfigEntry> wanted) {
+            Admin admin, Collection<String> topics, Set<String> denied, Predicate<ConfigEntry> wanted) {
         List<ConfigResource> resources = topics.stream()
                 .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
                 .toList();
@@ -58,6 +60,9 @@ final class TopicConfigs {
                                 .filter(entry -> entry.value() != null && wanted.test(entry))
                                 .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)));
             } catch (ExecutionException e) {
+                if (e.getCause() instanceof AuthorizationException) {
+                    denied.add(response.getKey().name());
+                }
                 LOG.debug(
                         "failed to read the configs of topic {}",
                         response.getKey().name(),

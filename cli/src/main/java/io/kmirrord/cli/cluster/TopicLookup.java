@@ -94,6 +94,11 @@ public interface TopicLookup extends AutoCloseable {
     /** Returns {@code min.insync.replicas} by topic. Topics whose configs cannot be read are left out. Blocks for some seconds at most. */
     Map<String, Integer> minInSync(Collection<String> topics);
 
+    /** Returns the topics whose configs were omitted so far because the caller may not read them. */
+    default Set<String> deniedConfigs() {
+        return Set.of();
+    }
+
     /** Returns the effective configs by topic. Topics whose configs cannot be read are left out. Blocks for some seconds at most. */
     Map<String, Map<String, String>> configs(Collection<String> topics);
 

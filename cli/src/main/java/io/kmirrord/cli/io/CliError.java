@@ -257,7 +257,7 @@ public enum CliError {
     API_FORBIDDEN(
             3011,
             "not authorized: the request needs %s",
-            "have the permission granted with kafka-acls.sh; see docs/operate/admin-api.md"),
+            "have an administrator run the printed command, which grants the permission; see docs/operate/admin-api.md"),
     API_THROTTLED(
             3012, "too many failed authentications from %s", "correct the credentials, and retry in a few seconds"),
 

@@ -92,9 +92,9 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics, Gr
                 .toList();
         if (!hidden.isEmpty()) {
             throw CliError.NOT_AUTHORIZED.withRemedy(
-                    "run that command for each of these topics, then retry",
+                    "run that command, then retry",
                     "cannot check that all partitions of " + Texts.some(hidden) + " are stopped: "
-                            + caller.needs(Permission.DESCRIBE_TOPICS.on(hidden.get(0))));
+                            + caller.needs(Permission.DESCRIBE_TOPICS.onAll(hidden)));
         }
         var live = facts.topics().values().stream()
                 .filter(desired -> !isStopped(facts, desired))

@@ -13,7 +13,6 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.Reasons;
 import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateView;
@@ -115,8 +114,8 @@ public final class GoalCheck {
             return Stream.of(PartitionResult.ofTopic(
                     goal.topic(),
                     GoalStatus.WAITING,
-                    "no state recorded yet; its partitions are unknown because "
-                            + Permission.DESCRIBE_TOPICS.suspicion(Role.OPERATOR)));
+                    "no state recorded yet; its partitions are unknown without "
+                            + Permission.DESCRIBE_TOPICS.on(goal.topic()).text()));
         }
         var partitions =
                 topic.isHidden() ? states.lastKey() + 1 : topic.leaders().size();

@@ -2,6 +2,7 @@
 package io.kmirrord.cli.replay;
 
 import io.kmirrord.statemachine.permission.Grant;
+import io.kmirrord.statemachine.permission.Grants;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Target;
 import io.kmirrord.statetopic.kafka.Login;
@@ -30,22 +31,26 @@ record ReplayDenial(Authorizer authorizer, TargetCluster cluster, String origina
                     .filter(permission -> permission.target() == Target.RECOVERED_TOPICS)
                     .forEach(permission -> needed.add(permission.on(target)));
         }
+        List<Grant> denied = new ArrayList<>(needed);
         try {
-            needed.retainAll(
+            denied.retainAll(
                     authorizer.denied(cluster.properties(), Set.copyOf(needed)).orElse(Set.of()));
         } catch (KafkaException e) {
-            return error.getMessage() + " The permissions on " + cluster.name() + " could not be tested: "
-                    + Problems.text(e);
+            return error.getMessage() + " The permissions on " + cluster.name() + " could not be tested ("
+                    + Problems.text(e) + "); " + needs(needed);
         }
-        if (needed.size() > 1) {
-            // Few replays add partitions, so another permission is the likely cause.
-            needed.remove(Permission.ALTER_RECOVERED.on(target));
-        }
-        return needed.isEmpty()
-                ? error.getMessage() + " Grant the recovery role of docs/deploy/security.md on both clusters"
-                : "denied on " + cluster.name() + ": "
-                        + Login.grantee(cluster.properties())
-                                .needs(Grant.least(needed).toArray(Grant[]::new))
-                        + ", or run the command as a principal with the recovery role";
+        return denied.isEmpty()
+                ? error.getMessage() + " No permission on " + cluster.name() + " is missing now, so retry; "
+                        + needs(needed)
+                : "denied on " + cluster.name() + ": " + needs(denied);
+    }
+
+    private String needs(List<Grant> grants) {
+        // Few replays add partitions, so another permission is the likely cause.
+        List<Grant> likely = grants.stream()
+                .filter(grant -> grants.size() == 1 || !grant.equals(Permission.ALTER_RECOVERED.on(target)))
+                .toList();
+        return Login.grantee(cluster.properties()).needs(new Grants(Grant.least(likely)))
+                + ", or run the command as a principal with the recovery role";
     }
 }

@@ -94,7 +94,7 @@ public record PermissionReport(List<ClusterGrants> clusters, List<String> untest
         return switch (role) {
             case DAEMON -> "the daemons";
             case MIRROR -> "the mirror, which reads this cluster";
-            case OPERATOR, VIEWER -> "the caller";
+            case OPERATOR, VIEWER, CALLER -> "the caller";
             case RECOVERY -> "the recovery role, for the failback deadline and for replays";
         };
     }

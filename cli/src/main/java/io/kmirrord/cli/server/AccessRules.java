@@ -8,14 +8,28 @@ import io.kmirrord.cli.request.Field;
 import io.kmirrord.cli.server.access.Permissions;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.OffsetGaps;
+import io.kmirrord.statemachine.permission.Grant;
+import io.kmirrord.statemachine.permission.Grantee;
+import io.kmirrord.statemachine.permission.Grants;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Resource;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.Names;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Decides whether a caller may make a request. No rejection depends on whether a name that the caller may not see exists. For one thread; blocks. */
-record AccessRules(Permissions caller, String mirror) {
+/**
+ * Decides whether a caller may make a request. No rejection depends on whether a name that the caller may not see exists. For one thread; blocks.
+ *
+ * @param grantee the caller, without the server's addresses
+ */
+record AccessRules(Permissions caller, Grantee grantee, String mirror) {
+    /** Its name and addresses are the server's own configuration, which a rejected caller may not see. */
+    private static final String SERVED = "this server's cluster";
+
     /** The settings that affect only a mirror's own topics, and contain no names. A new setting needs an administrator until it is listed here. */
     static final List<String> OWNER_SETTINGS = List.of(
             "check.dismissed",
@@ -27,9 +41,13 @@ record AccessRules(Permissions caller, String mirror) {
             "unmarked.state.logs");
 
     /** Returns the error for a mirror that is missing or hidden, which must look the same. */
-    static CliException unknown(String mirror) {
-        return CliError.UNKNOWN_MIRROR.withRemedy(
+    CliException unknown() {
+        CliException unknown = CliError.UNKNOWN_MIRROR.withRemedy(
                 "GET /v1/mirrors lists the mirrors that you may describe", mirror, ", or you may not describe it");
+        Grants grant = Permission.DESCRIBE_MIRROR.onAll(Set.of(Permissions.resource(mirror)));
+        return caller.isAdministrator()
+                ? unknown
+                : unknown.withAdvice("If it exists, have an administrator " + advice(grant, SERVED));
     }
 
     /** Checks the permission on the cluster or the mirror, before anything of the mirror is read. */
@@ -37,14 +55,20 @@ record AccessRules(Permissions caller, String mirror) {
         if (caller.isAdministrator() || route == Route.LIST) {
             return;
         }
-        require(route.role == Route.Role.READER || route.role == Route.Role.OWNER, route.role.needs);
+        if (route.role != Route.Role.READER && route.role != Route.Role.OWNER) {
+            throw needsAdministrator(route.role.needs, SERVED);
+        }
         Set<String> resource = Set.of(Permissions.resource(mirror));
         if (caller.describable(resource).isEmpty()) {
-            throw unknown(mirror);
+            throw unknown();
         }
-        require(
-                route.role == Route.Role.READER || caller.mayAlter(resource),
-                "ALTER on topic " + Permissions.resource(mirror));
+        if (route.role == Route.Role.OWNER) {
+            require(
+                    caller.unalterable(resource).stream()
+                            .map(Permission.ALTER_MIRROR::on)
+                            .toList(),
+                    "");
+        }
     }
 
     /** Checks the settings and topics that a request reaches. */
@@ -64,7 +88,16 @@ record AccessRules(Permissions caller, String mirror) {
         named.addAll(input.list(Field.EXCLUDE));
         // Whether a pattern matches would reveal hidden names, one character at a time.
         requireWithinMirror(named.stream().allMatch(Names::isTopic), "use patterns instead of topic names");
-        require(caller.describable(named).containsAll(named), "DESCRIBE on every topic that it names");
+        Set<String> hidden = new TreeSet<>(named);
+        hidden.removeAll(caller.describable(named));
+        require(
+                hidden.stream()
+                        .map(topic -> input.route().changes()
+                                        && !input.list(Field.EXCLUDE).contains(topic)
+                                ? Permission.ALTER_TOPICS.on(topic)
+                                : Permission.DESCRIBE_TOPICS.on(topic))
+                        .toList(),
+                "");
         if (input.route().changes()) {
             Set<String> changed = input.route() == Route.START
                     ? started(input, facts)
@@ -73,14 +106,25 @@ record AccessRules(Permissions caller, String mirror) {
                                     ? input.list(Field.TOPICS)
                                     : facts.topics().keySet());
             input.list(Field.EXCLUDE).forEach(changed::remove);
-            require(
-                    caller.mayAlter(changed),
-                    "ALTER on every topic that it selects, by default all topics of the mirror");
+            requireAlterable(changed);
         }
     }
 
+    private void requireAlterable(Set<String> topics) {
+        Set<String> denied = caller.unalterable(topics);
+        Set<String> shown = new TreeSet<>(caller.describable(denied));
+        if (shown.size() < denied.size()) {
+            shown.add(Resource.UNNAMED);
+        }
+        require(
+                shown.stream().map(Permission.ALTER_TOPICS::on).toList(),
+                shown.contains(Resource.UNNAMED)
+                        ? " (by default it selects all topics of the mirror, also those that you may not describe)"
+                        : "");
+    }
+
     /** A pattern could fence another team's topic, and a new name would read a source topic with the daemons' permissions. */
-    private static Set<String> started(Input input, MirrorSnapshot facts) {
+    private Set<String> started(Input input, MirrorSnapshot facts) {
         List<String> includes = facts.definition().includes();
         List<String> names = input.has(Field.TOPICS) ? input.list(Field.TOPICS) : includes;
         boolean stopped = facts.topics().values().stream().allMatch(topic -> topic.state() == Desired.STOPPED);
@@ -97,13 +141,30 @@ record AccessRules(Permissions caller, String mirror) {
         return new HashSet<>(names);
     }
 
-    private static void requireWithinMirror(boolean within, String action) {
-        require(within, Route.Role.ADMINISTRATOR.needs + " to " + action);
+    private void requireWithinMirror(boolean within, String action) {
+        if (!within) {
+            throw needsAdministrator(Route.Role.ADMINISTRATOR.needs + " to " + action, SERVED);
+        }
     }
 
-    static void require(boolean granted, String permission) {
-        if (!granted) {
-            throw CliError.API_FORBIDDEN.with(permission);
+    /** Returns the error for a caller who is not an administrator of a cluster. */
+    CliException needsAdministrator(String needs, String cluster) {
+        return CliError.API_FORBIDDEN.withRemedy(
+                "have an administrator send the request, or "
+                        + advice(new Grants(List.of(Permission.ALTER_CLUSTER.onCluster())), cluster),
+                needs);
+    }
+
+    /** @param missing has only names that the caller sent or may describe */
+    private void require(List<Grant> missing, String scope) {
+        if (!missing.isEmpty()) {
+            Grants grants = new Grants(missing);
+            throw CliError.API_FORBIDDEN.withRemedy(
+                    "have an administrator " + advice(grants, SERVED), grants.text() + scope);
         }
+    }
+
+    private String advice(Grants grants, String cluster) {
+        return grantee.complete(Role.CALLER, grants.advice(Role.CALLER, cluster));
     }
 }

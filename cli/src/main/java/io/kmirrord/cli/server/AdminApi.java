@@ -22,6 +22,7 @@ import io.kmirrord.cli.server.http.ApiRequest;
 import io.kmirrord.cli.server.http.ApiResponse;
 import io.kmirrord.cli.server.http.HttpListener;
 import io.kmirrord.cli.server.http.Slots;
+import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statetopic.StateTopicConfig;
@@ -157,6 +158,7 @@ public final class AdminApi implements AutoCloseable {
         private final Permissions caller;
         private final String principal;
         private final String mirror;
+        private final AccessRules rules;
 
         Call(ApiRequest request, Route.Target target, Optional<Credentials> credentials, Permissions caller) {
             this.request = request;
@@ -165,6 +167,9 @@ public final class AdminApi implements AutoCloseable {
             this.caller = caller;
             this.principal = principal(credentials);
             this.mirror = target.mirror();
+            // The brokers choose the claim of a token that names its principal.
+            boolean certain = credentials.filter(Credentials::bearer).isEmpty();
+            this.rules = new AccessRules(caller, new Grantee(principal, certain, ""), mirror);
         }
 
         ApiResponse limited() {
@@ -186,7 +191,7 @@ public final class AdminApi implements AutoCloseable {
         }
 
         private ApiResponse respond(LazyState state) {
-            new AccessRules(caller, mirror).requireRole(target.route());
+            rules.requireRole(target.route());
             Input input = Input.of(target.route(), request);
             if (target.route().changes() && !input.isFailover()) {
                 broadAcls.ofCaller(principal, caller).ifPresent(warning -> log(request, principal, warning));
@@ -235,10 +240,10 @@ public final class AdminApi implements AutoCloseable {
             } else {
                 MirrorSnapshot facts = state.get()
                         .readToEnd(view -> view.mirror(mirror).map(found -> MirrorSnapshot.of(view, mirror)))
-                        .orElseThrow(() -> AccessRules.unknown(mirror));
+                        .orElseThrow(rules::unknown);
                 admission.requireCounts(Math.max(
                         facts.topics().size(), facts.definition().includes().size()));
-                new AccessRules(caller, mirror).requireScope(input, facts);
+                rules.requireScope(input, facts);
                 if (target.route().role == Route.Role.ADMINISTRATOR_OF_BOTH) {
                     cluster = new CallerEndpoint(cluster, authorizedPeer(input, facts));
                 }
@@ -262,10 +267,16 @@ public final class AdminApi implements AutoCloseable {
                             .orElseThrow(() -> CliError.NO_PEER.withRemedy(
                                     "add the field peer", mirror, "it has no source profile")));
             try (Permissions there = login(peer, request, credentials)) {
-                AccessRules.require(there.isAdministrator(), target.route().role.needs);
+                if (!there.isAdministrator()) {
+                    throw rules.needsAdministrator(
+                            target.route().role.needs, peer.name().orElse("the peer"));
+                }
             } catch (CliException e) {
-                AccessRules.require(e.error() != CliError.API_UNAUTHENTICATED, "credentials that both clusters accept");
-                throw e;
+                throw e.error() == CliError.API_UNAUTHENTICATED
+                        ? CliError.API_FORBIDDEN.withRemedy(
+                                "have an administrator create the user on the other cluster, with the same credentials",
+                                "credentials that both clusters accept")
+                        : e;
             }
             return peer;
         }

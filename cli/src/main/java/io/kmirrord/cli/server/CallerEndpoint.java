@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.server;
 
+import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.Endpoint;
 import io.kmirrord.statetopic.StateTopicConfig;
@@ -28,7 +29,11 @@ record CallerEndpoint(Endpoint served, Endpoint authorized) implements Endpoint 
 
     @Override
     public Endpoint peer(String name) {
-        AccessRules.require(peers().contains(name), Route.Role.ADMINISTRATOR_OF_BOTH.needs);
+        if (!peers().contains(name)) {
+            throw CliError.API_FORBIDDEN.withRemedy(
+                    "set the field peer to " + name + ", so that the server checks your permission on that cluster",
+                    Route.Role.ADMINISTRATOR_OF_BOTH.needs);
+        }
         return authorized;
     }
 

@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.assessment.CommandTarget;
 import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.Reasons;
+import io.kmirrord.statemachine.permission.Grant;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
@@ -101,8 +102,8 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
                 value.isObject() ? object(value) : parent.path("ok").asBoolean() ? value : orCause(parent, value);
             case "text" -> text(parent, value);
             case "remedy" -> remedy(parent, value);
-            // The remedies of a source check are fixed sentences.
-            case "whatToDo" -> parent.has("ok") ? value : sentences(value);
+            // The other remedies of a source check are fixed sentences.
+            case "whatToDo" -> parent.has("ok") && !printsGrant(value.asText()) ? value : sentences(value);
             // The steps of a readiness item name principals. The others are the command's own plan.
             case "steps" -> parent.has("risk") ? null : unquoted().sentences(value);
             case "notes" -> (isCompleteEndOfDrill(parent) ? unquoted() : this).sentences(value);
@@ -225,7 +226,12 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
     }
 
     private boolean shows(String text) {
-        return text.isEmpty() || (!quotesCoordinator && visible.showsText(mirror, text));
+        return text.isEmpty() || (!quotesCoordinator && !printsGrant(text) && visible.showsText(mirror, text));
+    }
+
+    /** A grant names a principal of the daemons or the server, and the addresses of a cluster. */
+    private static boolean printsGrant(String text) {
+        return text.contains(Grant.TOOL);
     }
 
     private static JsonNode setting(String key, JsonNode value) {

@@ -35,6 +35,7 @@ import io.kmirrord.cli.request.Switchover;
 import io.kmirrord.cli.request.Sync;
 import io.kmirrord.cli.request.Syntax;
 import io.kmirrord.cli.request.Verify;
+import io.kmirrord.statemachine.permission.Permission;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -76,16 +77,16 @@ enum Route {
 
     /** The minimum role that a caller must have. */
     enum Role {
-        READER("DESCRIBE on the mirror"),
-        OWNER("ALTER on the mirror and its topics"),
-        ADMINISTRATOR("ALTER on the cluster"),
+        READER(Permission.DESCRIBE_MIRROR, "the mirror"),
+        OWNER(Permission.ALTER_MIRROR, "the mirror and its topics"),
+        ADMINISTRATOR(Permission.ALTER_CLUSTER, "the cluster"),
         /** A reversal creates or starts a mirror on the other cluster, with patterns and group sync. */
-        ADMINISTRATOR_OF_BOTH("ALTER on both clusters");
+        ADMINISTRATOR_OF_BOTH(Permission.ALTER_CLUSTER, "both clusters");
 
         final String needs;
 
-        Role(String needs) {
-            this.needs = needs;
+        Role(Permission permission, String resources) {
+            this.needs = permission.operation() + " on " + resources;
         }
     }
 

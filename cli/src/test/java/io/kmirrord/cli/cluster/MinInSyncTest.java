@@ -4,8 +4,10 @@ package io.kmirrord.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.testkit.fault.ConfigsAdmin;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -22,11 +24,17 @@ class MinInSyncTest {
         List<String> topics = IntStream.rangeClosed(0, ConfigsAdmin.MAX_TOPICS)
                 .mapToObj(number -> "topic-" + number)
                 .toList();
-        assertThat(MinInSync.read(admin, topics).values()).hasSameSizeAs(topics).allMatch(minimum -> minimum == 2);
+        assertThat(MinInSync.of(TopicConfigs.read(admin, topics, new HashSet<>()))
+                        .values())
+                .hasSameSizeAs(topics)
+                .allMatch(minimum -> minimum == 2);
     }
 
     @Test
     void aTopicWhoseConfigsCannotBeReadIsLeftOut() {
-        assertThat(MinInSync.read(admin, List.of("denied", "orders"))).isEqualTo(Map.of("orders", 2));
+        Set<String> denied = new HashSet<>();
+        assertThat(MinInSync.of(TopicConfigs.read(admin, List.of("denied", "orders"), denied)))
+                .isEqualTo(Map.of("orders", 2));
+        assertThat(denied).containsExactly("denied");
     }
 }

@@ -73,11 +73,13 @@ public final class Samples {
 
     public static StateRecord failed(
             String mirror, String topic, int partition, FailureCode code, int attempt, long nextRetryMs) {
+        return failed(mirror, topic, partition, new Failure(code, "broker 3 said so"), attempt, nextRetryMs);
+    }
+
+    public static StateRecord failed(
+            String mirror, String topic, int partition, Failure failure, int attempt, long nextRetryMs) {
         return record(
-                mirror,
-                topic,
-                partition,
-                recorded(StateName.FAILED, GENERATION, 9, new Failure(code, "broker 3 said so"), attempt, nextRetryMs));
+                mirror, topic, partition, recorded(StateName.FAILED, GENERATION, 9, failure, attempt, nextRetryMs));
     }
 
     /** Returns the state of a partition that failed permanently under a revision of the desired state. */

@@ -254,6 +254,28 @@ final class AdminApiTest extends ApiFixture {
     }
 
     @Test
+    void aDenialPrintsItsGrantWithoutHiddenNamesOrTheServersAddress() {
+        String tool =
+                "`kafka-acls.sh --bootstrap-server \"${BOOTSTRAP_SERVERS:?}\" --command-config \"${ADMIN_CONFIG:?}\" --add --allow-principal User:partial ";
+        Map.of(
+                        "PUT mirrors/north {'source':'north'}", "--operation Alter --cluster`",
+                        "GET mirrors/merger", "--operation Describe --topic __mirror_acl.merger`",
+                        "GET mirrors/absent", "--operation Describe --topic __mirror_acl.absent`",
+                        "POST mirrors/west/pause {'topics':['orders','b','a']}",
+                                "--operation Alter --topic a --topic b`",
+                        "POST mirrors/west/pause", "--operation Alter --topic \"${TOPIC:?}\"`")
+                .forEach((request, grant) -> {
+                    Reply reply = send("partial", request);
+                    assertThat(reply.body().findValuesAsText("whatToDo"))
+                            .as(request)
+                            .singleElement()
+                            .asString()
+                            .contains("to the caller's principal User:partial on this server's cluster", tool + grant);
+                    assertThat(reply.text()).doesNotContain("salaries", "bids", "broker:9092");
+                });
+    }
+
+    @Test
     void waitingOperationsDoNotBlockAFailover() {
         CompletableFuture<Object> never = new CompletableFuture<>();
         try (Operations operations = new Operations()) {

@@ -71,8 +71,8 @@ abstract class ApiFixture {
         }
 
         @Override
-        public boolean mayAlter(Set<String> topics) {
-            return names.containsAll(topics);
+        public Set<String> unalterable(Set<String> topics) {
+            return topics.stream().filter(topic -> !names.contains(topic)).collect(Collectors.toSet());
         }
 
         @Override

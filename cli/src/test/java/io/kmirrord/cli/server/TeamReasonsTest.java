@@ -18,8 +18,13 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.codec.OutcomeParts;
+import io.kmirrord.statemachine.decision.Failure;
+import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.permission.Grantee;
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.Precaution;
+import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.Coordinated;
@@ -231,6 +236,22 @@ final class TeamReasonsTest extends ApiFixture {
                         "grant READ")
                 .doesNotContain(HIDDEN)
                 .doesNotContain(Disclosure.WITHHELD);
+    }
+
+    @Test
+    void aGrantForTheDaemonsIsOnlyForAdministrators() {
+        String grant = new Grantee("User:replicator", true, "source-1:9093")
+                .complete(Role.MIRROR, Permission.ifHidden("orders", TopicNames.SAME));
+        respond(false, "1 problem", Map.of("OffsetsForLeaderEpoch on broker 1", "denied\n" + grant));
+        cluster.state.seed(
+                Samples.failed("west", "orders", 0, new Failure(FailureCode.SOURCE_UNAUTHORIZED, grant), 1, -1));
+        for (String request :
+                List.of("POST mirrors/west/check", "GET mirrors/west", "GET mirrors/west/plans/failover")) {
+            assertThat(run("owner", request, "key").text()).as(request).doesNotContain("replicator", "source-1");
+        }
+        assertThat(run("admin", "POST mirrors/west/check", "key").text()).contains("User:replicator", "source-1:9093");
+        assertThat(send("admin", "GET mirrors/west").text()).contains("User:replicator", "source-1:9093");
+        assertThat(send("owner", "GET mirrors/west").text()).contains("SOURCE_UNAUTHORIZED");
     }
 
     @Test

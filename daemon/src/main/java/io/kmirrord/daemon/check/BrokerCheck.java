@@ -15,6 +15,7 @@ import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Role;
 import java.time.Duration;
@@ -32,7 +33,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Fetches from each broker that leads a topic, as replication does. Confined to one thread; blocks. */
-record BrokerCheck(WireClient client, Findings findings) {
+record BrokerCheck(WireClient client, Grantee grantee, Findings findings) {
     private static final FetchOptions NOTHING = new FetchOptions(0, 0, 1 << 20);
     private static final long ANSWER_MS = Duration.ofSeconds(15).toMillis();
     private static final Duration ELECTION = Duration.ofSeconds(5);
@@ -176,7 +177,7 @@ record BrokerCheck(WireClient client, Findings findings) {
                     request + " on broker " + broker,
                     "the source returned " + error,
                     error == Errors.CLUSTER_AUTHORIZATION_FAILED
-                            ? Permission.CLUSTER_ACTION.hint(Role.MIRROR) + ", as Kafka requires before 2.3"
+                            ? grantee.complete(Role.MIRROR, PartitionFailures.OLD_SOURCE)
                             : PartitionFailures.ofSource(error).remedy());
         }
     }

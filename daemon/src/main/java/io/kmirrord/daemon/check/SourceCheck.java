@@ -28,6 +28,7 @@ import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statetopic.OrderAdvice;
 import io.kmirrord.statetopic.TopicPatterns;
+import io.kmirrord.statetopic.kafka.Login;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -104,9 +105,8 @@ final class SourceCheck {
             List<ClusterMetadata.Topic> topics = topics(mirror, stateTopic, connection, answer);
             Set<String> names = new TreeSet<>();
             topics.forEach(topic -> names.add(String.valueOf(topic.name())));
-            new BrokerCheck(connection.client(), findings).run(topics);
-            new BrokerCheck(connection.client(), findings)
-                    .others(answer.brokers().keySet(), topics);
+            brokers(connection).run(topics);
+            brokers(connection).others(answer.brokers().keySet(), topics);
             if (settings.consistentWindowMs() > 0) {
                 transactionLogs(connection, answer);
             }
@@ -146,6 +146,13 @@ final class SourceCheck {
 
     private static <T> T await(CompletableFuture<T> answer) {
         return answer.orTimeout(ANSWER_MS, TimeUnit.MILLISECONDS).join();
+    }
+
+    private BrokerCheck brokers(SourceConnection connection) {
+        return new BrokerCheck(
+                connection.client(),
+                Login.grantee(Map.copyOf(connection.profile().kafkaClient())),
+                findings);
     }
 
     private void failed(String what, Throwable problem) {
@@ -257,7 +264,7 @@ final class SourceCheck {
                 tried.add(topic);
             }
         }
-        new BrokerCheck(connection.client(), findings).run(tried);
+        brokers(connection).run(tried);
     }
 
     private void configs(SourceAdmin admin, Set<String> names) {

@@ -135,6 +135,17 @@ final class Effects {
         return (logs, lastEpoch) -> sampler.count(partition, logs, lastEpoch);
     }
 
+    /** Returns the event; a denial by the source also has the command that grants access to the topic. Does not block. */
+    Event withGrant(MirrorPartition partition, Event event) {
+        return event instanceof Event.EffectFailed failed && failed.failure().code() == FailureCode.SOURCE_UNAUTHORIZED
+                ? source.source(partition)
+                        .<Event>thenApply(denying -> new Event.EffectFailed(
+                                failed.id(), denying.withGrant(partition.topic(), failed.failure())))
+                        .exceptionally(unconnected -> event)
+                        .getNow(event)
+                : event;
+    }
+
     /** See {@link SourceEffects#confirmAccess}. */
     CompletableFuture<?> confirmAccess(MirrorPartition partition) {
         return source.confirmAccess(partition);

@@ -21,6 +21,8 @@ import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.TrailingGap;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.StateView;
@@ -130,12 +132,18 @@ final class MirrorSource {
         return refusal == null ? null : new Failure(FailureCode.SOURCE_TOPIC_NOT_ALLOWED, refusal);
     }
 
+    /** Returns a denial of a topic with the principal, and the command that grants it access. */
+    Failure withGrant(String topic, Failure denial) {
+        String advice = Permission.onTopic(Role.MIRROR, sourceName(topic)).advice(Role.MIRROR);
+        return new Failure(denial.code(), admin.grantee().complete(Role.MIRROR, denial.detail() + "; " + advice));
+    }
+
     /** One broker's report of a missing topic is not conclusive: the watcher determines whether the topic was deleted. */
     private static EffectFailure missing(MirrorPartition partition, @Nullable Failure reported) {
         return reported == null || reported.code() == FailureCode.SOURCE_TOPIC_DELETED
                 ? new EffectFailure(
                         FailureCode.SOURCE_UNREACHABLE,
-                        "topic '" + partition.topic() + "' does not exist on the source, or access to it is denied")
+                        "topic '" + partition.topic() + "' does not exist on the source")
                 : new EffectFailure(reported.code(), reported.detail());
     }
 

@@ -139,7 +139,7 @@ final class PartitionActor {
 
     /** Handles one event. */
     void handle(Event event) {
-        reauthentication.offer(state, event);
+        reauthentication.offer(state, effects.withGrant(partition, event));
     }
 
     /** Handles an event as if the first effect of its return to MIRRORING had failed. */

@@ -125,7 +125,8 @@ final class SourceEffects {
     static EffectFailure refused(Errors error, String text) {
         FailureCode code = PartitionFailures.ofSource(error);
         return new EffectFailure(
-                code == FailureCode.SOURCE_TOPIC_RECREATED ? FailureCode.SOURCE_UNREACHABLE : code, text);
+                code == FailureCode.SOURCE_TOPIC_RECREATED ? FailureCode.SOURCE_UNREACHABLE : code,
+                PartitionFailures.advised(error, text));
     }
 
     /** Id of the source's cluster as far as it is known; never fails, and does not wait for the source. */

@@ -6,6 +6,7 @@ import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.StateView;
@@ -15,6 +16,7 @@ import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateTopicException.Reason;
 import io.kmirrord.statetopic.client.StateClients;
+import io.kmirrord.statetopic.kafka.Login;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.List;
 import java.util.Map;
@@ -118,8 +120,15 @@ final class SourcePositions implements AutoCloseable {
                 return CompletableFuture.completedFuture(absent.get());
             }
             if (error != Errors.NONE) {
+                String grant = error == Errors.TOPIC_AUTHORIZATION_FAILED
+                        ? "; "
+                                + Login.grantee(config.clientProperties())
+                                        .needs(
+                                                Permission.READ_STATE.on(config.stateTopic()),
+                                                Permission.DESCRIBE_STATE_CONFIGS.on(config.stateTopic()))
+                        : "";
                 return CompletableFuture.completedFuture(
-                        unreadable.apply(text("the source returned " + error + " for it")));
+                        unreadable.apply(text("the source returned " + error + " for it" + grant)));
             }
             ClusterMetadata.Topic found = answer.topics().stream()
                     .filter(topic -> config.stateTopic().equals(topic.name()))

@@ -19,7 +19,8 @@ final class FaultHistory {
     /** Every heartbeat repeats the faults. */
     private static final int MOST_FAULTS = 20;
 
-    private static final int MOST_CHARACTERS = 400;
+    /** Has room for a grant, which names the bootstrap servers twice. */
+    private static final int MOST_CHARACTERS = 1_000;
 
     private record Key(RehearsalReason reason, String subject, String mirror) {}
 

@@ -38,7 +38,8 @@ final class Recovery {
         return react(
                 reaction == Reaction.OFFSETS ? Reaction.REFRESH : reaction,
                 head,
-                new Failure(PartitionFailures.ofSource(failed.error()), what),
+                new Failure(
+                        PartitionFailures.ofSource(failed.error()), PartitionFailures.advised(failed.error(), what)),
                 random);
     }
 

@@ -7,12 +7,18 @@ import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Maps errors of the bridge and of the source to failures of a partition. Pure. */
 public final class PartitionFailures {
+    /** The advice for the only request to a source that needs a permission on the cluster: OffsetsForLeaderEpoch. */
+    public static final String OLD_SOURCE =
+            Permission.CLUSTER_ACTION.onCluster().advice(Role.MIRROR) + ", as Kafka requires before 2.3";
+
     private PartitionFailures() {}
 
     /** Maps a rejection by the bridge. */
@@ -62,6 +68,11 @@ public final class PartitionFailures {
                         ? FailureCode.SOURCE_REFUSED
                         : FailureCode.SOURCE_UNREACHABLE;
         };
+    }
+
+    /** Returns the text of a source's error, with the grant if it is on the cluster. */
+    public static String advised(Errors error, String text) {
+        return error == Errors.CLUSTER_AUTHORIZATION_FAILED ? text + "; " + OLD_SOURCE : text;
     }
 
     /** Maps the failure of a source client. */

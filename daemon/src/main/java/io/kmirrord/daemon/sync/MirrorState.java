@@ -5,7 +5,6 @@ import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.statemachine.permission.Grantee;
-import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StatePartitions;
@@ -42,9 +41,8 @@ public record MirrorState(
         this(topic, writer, mirror, nodeId, clock, Optional::empty);
     }
 
-    /** Returns a message with the names that its author did not know: the daemon's principals, the clusters' addresses, and the mirror. */
-    public String completed(String message) {
-        String text = message.replace(Permission.CHECK, Permission.CHECK.replace("MIRROR", mirror));
+    /** Returns a message with the names that its author did not know: the daemon's principals and the clusters' addresses. */
+    public String completed(String text) {
         String named = text.contains(Role.DAEMON.text()) ? Denials.named(text, writer) : text;
         return named.contains(Role.MIRROR.text())
                 ? source.get()

@@ -10,6 +10,7 @@ import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class BrokerReader implements AutoCloseable {
     private final String name;
     private final FetchSession session;
+
+    /** Returns the end of the message for a topic that the broker denies. */
+    private final UnaryOperator<String> advice;
+
     private @Nullable TopicIdPartition present;
     /** The last reported value, because a session omits unchanged partitions. */
     private volatile long logStart = -1;
@@ -33,7 +38,8 @@ final class BrokerReader implements AutoCloseable {
      * @param name of the broker, for messages
      * @param session with it, closed with this
      */
-    BrokerReader(String name, FetchSession session) {
+    BrokerReader(String name, FetchSession session, UnaryOperator<String> advice) {
+        this.advice = advice;
         this.name = name;
         this.session = session;
     }
@@ -73,7 +79,12 @@ final class BrokerReader implements AutoCloseable {
             return nothing("damaged: the broker returned " + error);
         }
         if (error != Errors.NONE) {
-            throw WireException.found(error, name + " returned " + error);
+            throw WireException.found(
+                    error,
+                    name + " returned " + error
+                            + (error == Errors.TOPIC_AUTHORIZATION_FAILED
+                                    ? advice.apply(answer.position().partition().topic())
+                                    : ""));
         }
         logStart = answer.logStartOffset();
         highWatermark = answer.highWatermark();

@@ -6,6 +6,7 @@ import io.kmirrord.daemon.source.DestinationClient;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
+import io.kmirrord.daemon.sync.configs.ConfigRefusal;
 import io.kmirrord.daemon.sync.configs.DeclaredConfigs;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.protocol.ClusterMetadata;
@@ -16,6 +17,8 @@ import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.protocol.net.Futures;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.ConfigSettings;
 import java.util.HashMap;
 import java.util.Map;
@@ -66,33 +69,46 @@ final class Connections implements AutoCloseable {
     record Found(TopicIdPartition partition, ClusterMetadata.Partition metadata, long highWatermark) {}
 
     Found atSource(TopicPartition partition) throws InterruptedException {
-        return find(source.client(), "the source", partition);
+        return find(source.client(), Role.MIRROR, partition);
     }
 
     Found here(TopicPartition partition) throws InterruptedException {
-        return find(here.client(), "the destination", partition);
+        return find(here.client(), Role.DAEMON, partition);
     }
 
-    private static Found find(WireClient client, String name, TopicPartition partition) throws InterruptedException {
+    private Found find(WireClient client, Role role, TopicPartition partition) throws InterruptedException {
         ClusterMetadata.Topic topic =
                 await(client.metadata(TopicSelection.names(partition.topic()))).topic(partition.topic());
         if (topic == null || topic.error() != Errors.NONE) {
-            throw answered(topic == null ? Errors.UNKNOWN_TOPIC_OR_PARTITION : topic.error(), name, partition);
+            throw answered(topic == null ? Errors.UNKNOWN_TOPIC_OR_PARTITION : topic.error(), role, partition);
         }
         ClusterMetadata.Partition metadata = topic.partitions().stream()
                 .filter(one -> one.partition() == partition.partition())
                 .findFirst()
-                .orElseThrow(() -> answered(Errors.UNKNOWN_TOPIC_OR_PARTITION, name, partition));
+                .orElseThrow(() -> answered(Errors.UNKNOWN_TOPIC_OR_PARTITION, role, partition));
         ListedOffset end = Objects.requireNonNull(await(client.listOffsets(Map.of(partition, OffsetSpec.latest())))
                 .get(partition));
         if (end.error() != Errors.NONE) {
-            throw answered(end.error(), name, partition);
+            throw answered(end.error(), role, partition);
         }
         return new Found(new TopicIdPartition(topic.id(), partition), metadata, end.offset());
     }
 
-    private static WireException answered(Errors error, String name, TopicPartition partition) {
-        return WireException.found(error, name + " returned " + error + " for " + partition);
+    private WireException answered(Errors error, Role role, TopicPartition partition) {
+        return WireException.found(
+                error,
+                role.cluster() + " returned " + error + " for " + partition
+                        + (error == Errors.TOPIC_AUTHORIZATION_FAILED ? advice(role, partition.topic()) : ""));
+    }
+
+    /** {@link PartitionCheck} adds the daemons' principal. */
+    private String advice(Role role, String topic) {
+        String name = role == Role.MIRROR
+                ? source.profile().policy().names().source(topic).orElse(topic)
+                : topic;
+        return "; "
+                + admin.grantee()
+                        .complete(Role.MIRROR, Permission.onTopic(role, name).advice(role));
     }
 
     /** Returns why this host may not read a topic of the source, null if it may. */
@@ -108,7 +124,8 @@ final class Connections implements AutoCloseable {
                         brokerId,
                         id -> new BrokerReader(
                                 "broker " + id + " of the source",
-                                source.client().openSession(id, options)))
+                                source.client().openSession(id, options),
+                                topic -> advice(Role.MIRROR, topic)))
                 .of(found.partition());
     }
 
@@ -118,15 +135,16 @@ final class Connections implements AutoCloseable {
                         nodeId,
                         id -> new BrokerReader(
                                 "broker " + id + " of the destination",
-                                here.client().openSession(id, options)))
+                                here.client().openSession(id, options),
+                                topic -> advice(Role.DAEMON, topic)))
                 .of(found.partition());
     }
 
     /** Returns whether the source compacts a topic, or the destination does as the mirror's settings declare. */
     boolean isCompacted(String topic, @Nullable DeclaredConfigs declared) throws InterruptedException {
-        TopicConfigs there = required(compaction.confirmed(topic));
+        TopicConfigs there = required(compaction.confirmed(topic), Role.MIRROR, topic);
         return there.isCompacted()
-                || (declared != null && declared.compactsAsExpected(there, configs(configsHere, topic)));
+                || (declared != null && declared.compactsAsExpected(there, configs(Role.DAEMON, topic)));
     }
 
     /** Returns whether the source compacts a topic. If its configs cannot be read, it may. */
@@ -141,21 +159,24 @@ final class Connections implements AutoCloseable {
 
     /** Returns whether a topic has tiered storage on either side. */
     boolean isTiered(String topic) throws InterruptedException {
-        return configs(configsHere, topic).isTrue(ConfigSettings.REMOTE_STORAGE)
-                || configs(admin.configs(), topic).isTrue(ConfigSettings.REMOTE_STORAGE);
+        return configs(Role.DAEMON, topic).isTrue(ConfigSettings.REMOTE_STORAGE)
+                || configs(Role.MIRROR, topic).isTrue(ConfigSettings.REMOTE_STORAGE);
     }
 
-    private static TopicConfigs configs(ClusterConfigs cluster, String topic) throws InterruptedException {
+    private TopicConfigs configs(Role role, String topic) throws InterruptedException {
+        ClusterConfigs cluster = role == Role.MIRROR ? admin.configs() : configsHere;
         return required(
-                Objects.requireNonNull(await(cluster.read(Set.of(topic))).get(topic)));
+                Objects.requireNonNull(await(cluster.read(Set.of(topic))).get(topic)), role, topic);
     }
 
-    private static TopicConfigs required(ConfigAnswer answer) {
+    private TopicConfigs required(ConfigAnswer answer, Role role, String topic) {
         TopicConfigs configs = answer.configs();
         if (configs == null) {
+            ConfigRefusal refusal = Objects.requireNonNull(answer.refusal());
             throw WireException.found(
                     Errors.TOPIC_AUTHORIZATION_FAILED,
-                    "differences were found, but the topic's " + POLICY + " cannot be read: " + answer.refusal());
+                    "differences were found, but the topic's " + POLICY + " cannot be read: " + refusal.text()
+                            + (refusal.kind() == ConfigRefusal.Kind.DENIED ? advice(role, topic) : ""));
         }
         return configs;
     }

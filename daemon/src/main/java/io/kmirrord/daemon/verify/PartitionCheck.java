@@ -3,6 +3,7 @@ package io.kmirrord.daemon.verify;
 
 import io.kmirrord.daemon.limits.Rate;
 import io.kmirrord.daemon.partition.MirrorPartition;
+import io.kmirrord.daemon.sync.Denials;
 import io.kmirrord.daemon.sync.configs.DeclaredConfigs;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.WireException;
@@ -79,7 +80,7 @@ final class PartitionCheck implements PartitionRun.Host {
                 return true;
             }
             boolean mayPass = e.category() != ErrorCategory.FATAL && e.category() != ErrorCategory.UNAUTHENTICATED;
-            String why = String.valueOf(e.getMessage());
+            String why = Denials.named(String.valueOf(e.getMessage()), parts.writer());
             LOG.warn("{}: not compared with the source{}: {}", partition, mayPass ? " yet" : "", why);
             if (mayPass) {
                 results.hindered(due, newest, why, nowMs());

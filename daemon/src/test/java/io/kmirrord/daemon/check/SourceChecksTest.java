@@ -18,6 +18,7 @@ import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.permission.AclList;
 import io.kmirrord.statemachine.permission.Grant;
+import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.view.CheckOutcome;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -224,7 +225,8 @@ final class SourceChecksTest {
         source.denyBelow(new TopicPartition("orders", 1), 1);
         source.refuseEpochs(Errors.CLUSTER_AUTHORIZATION_FAILED);
         Findings findings = new Findings();
-        new BrokerCheck(source, findings).run(List.of(led("orders", Errors.NONE, 0, 1, 2)));
+        new BrokerCheck(source, new Grantee("User:mirror", true, "west:9092"), findings)
+                .run(List.of(led("orders", Errors.NONE, 0, 1, 2)));
         assertThat(findings.response(Optional.empty()).details())
                 .containsOnlyKeys("READ on orders", "OffsetsForLeaderEpoch on broker 1");
         assertThat(findings.response(Optional.empty()).details().get("OffsetsForLeaderEpoch on broker 1"))
@@ -255,7 +257,8 @@ final class SourceChecksTest {
         source.rejectFetchesIn(0, error);
         source.metadata(new ClusterMetadata("source", Map.of(), List.of(led("orders", Errors.NONE, 1, newLeader))));
         Findings findings = new Findings();
-        new BrokerCheck(source, findings).run(List.of(led("orders", Errors.NONE, 0, 1)));
+        new BrokerCheck(source, new Grantee("User:mirror", true, "west:9092"), findings)
+                .run(List.of(led("orders", Errors.NONE, 0, 1)));
         return findings.response(Optional.empty()).details();
     }
 }

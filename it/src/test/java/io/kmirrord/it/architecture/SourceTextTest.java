@@ -3,6 +3,7 @@ package io.kmirrord.it.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.statemachine.permission.Operation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -46,6 +48,35 @@ final class SourceTextTest {
     /** These read the entries that mirrorctl itself writes to the history. */
     private static final Set<String> READ_HISTORY =
             Set.of("Receipt.java", "RepeatedFailovers.java", "UnfinishedSwitchover.java");
+
+    /** A string that names an operation on a resource, or adds an ACL. */
+    private static final Pattern HANDWRITTEN_GRANT = Pattern.compile("(?m)^(?!\\s*(/?\\*|//)).*\".*(\\b("
+            + Stream.of(Operation.values()).map(Operation::name).collect(Collectors.joining("|"))
+            + ") (on|permission)\\b|kafka-acls.sh --add)");
+
+    /** These have the stored keys of a check's results, or speak of the ACLs of applications and other principals. */
+    private static final Set<String> NAME_OPERATIONS =
+            Set.of("BroadAcls.java", "Destination.java", "Journal.java", "SourceProbe.java", "ToolCommands.java");
+
+    private static final Pattern DENIAL = Pattern.compile("AuthorizationException|_AUTHORIZATION_FAILED");
+    private static final Pattern USES_TABLE = Pattern.compile("import (static )?io.kmirrord.statemachine.permission.");
+
+    /** These pass a denial on to a caller that prints the grant, or continue without the response. */
+    private static final Set<String> CLASSIFY_DENIALS = Set.of(
+            "AdminAcls.java",
+            "AdminBrokers.java",
+            "AdminConfigs.java",
+            "AdminTopics.java",
+            "AdminTransactions.java",
+            "BrokerDrain.java",
+            "BrokerReader.java",
+            "ClientErrors.java",
+            "Delivery.java",
+            "ListingEvidence.java",
+            "Reaction.java",
+            "TopicConfigs.java",
+            "TruncationObstacles.java",
+            "ViewThread.java");
 
     private static final Map<Path, String> SOURCES = new TreeMap<>();
 
@@ -108,6 +139,25 @@ final class SourceTextTest {
                 .as(
                         "files that look up a detail; add a component to the response's record in statemachine.view instead")
                 .containsExactlyInAnyOrderElementsOf(READ_HISTORY);
+    }
+
+    @Test
+    void authorizationErrorsDeriveFromTheTableOfPermissions() {
+        assertThat(clientFilesWith(text -> HANDWRITTEN_GRANT.matcher(text).find()))
+                .as("files with a handwritten grant; use Grant.advice or Grantee.needs instead")
+                .containsExactlyInAnyOrderElementsOf(NAME_OPERATIONS);
+        assertThat(clientFilesWith(text ->
+                        DENIAL.matcher(text).find() && !USES_TABLE.matcher(text).find()))
+                .as("files that handle a denial without Permission; print its grant, or make sure that the caller does")
+                .containsExactlyInAnyOrderElementsOf(CLASSIFY_DENIALS);
+    }
+
+    /** Returns the names of files in the modules that report to operators, other than those of the table of permissions. */
+    private static Stream<String> clientFilesWith(Predicate<String> text) {
+        return filesWith(text).stream()
+                .filter(path -> path.toString()
+                        .matches(".*/src/main/java/io/kmirrord/(cli|daemon|statetopic|statemachine(?!/permission))/.*"))
+                .map(path -> path.getFileName().toString());
     }
 
     /** Returns paths, so that a failure does not print the text of every file. */

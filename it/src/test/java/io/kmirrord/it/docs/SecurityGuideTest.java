@@ -45,7 +45,7 @@ final class SecurityGuideTest {
                 DOCS.resolve("deploy/security.md"),
                 "<!-- " + name + ": written by SecurityGuideTest -->\n",
                 "<!-- end of " + name + " -->\n",
-                table(role) + "\n" + commands(EXAMPLE, role) + "\n");
+                table(role) + "\n" + (role == Role.CALLER ? "" : commands(EXAMPLE, role) + "\n"));
     }
 
     @Test
@@ -98,6 +98,7 @@ final class SecurityGuideTest {
 
     private static String resource(Target target) {
         return switch (target) {
+            case MIRROR_ACL -> "topic `" + Scope.MIRROR_ACL + "MIRROR`";
             case TOPICS -> "mirrored topics";
             case RECOVERED_TOPICS -> "topics `TOPIC" + Scope.RECOVERED + "`";
             case GROUPS -> "synced groups";

@@ -2,7 +2,9 @@
 package io.kmirrord.it.permissions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.kmirrord.cli.io.Json;
 import io.kmirrord.it.fixture.AclTable;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.testkit.cluster.KafkaCluster;
@@ -36,6 +38,7 @@ final class ApiCertificateIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
 
+    private static KafkaCluster cluster;
     private static String config;
 
     @BeforeAll
@@ -47,7 +50,7 @@ final class ApiCertificateIT {
         client.put("ssl.keystore.type", "PEM");
         client.put("ssl.keystore.location", authority.issue("server").pem().toString());
         String users = " user_kafka=\"" + security.password(ClusterSecurity.SUPER_USER) + "\" user_shop=\"secret\";";
-        KafkaCluster cluster = CLUSTERS.start(
+        cluster = CLUSTERS.start(
                 "east",
                 security.addTo(KafkaCluster.builder())
                         .client(client)
@@ -69,7 +72,7 @@ final class ApiCertificateIT {
     }
 
     @Test
-    void callersShareTheCertificateButNotThePermissions() throws IOException, InterruptedException {
+    void callersShareTheCertificateButNotThePermissions() throws Exception {
         List<String> log = new CopyOnWriteArrayList<>();
         ExecutorService thread = Executors.newSingleThreadExecutor();
         try {
@@ -86,24 +89,41 @@ final class ApiCertificateIT {
                     Duration.ofMinutes(2),
                     () -> server.isDone() || log.toString().contains("listening on"));
             assertThat(log.toString()).contains("listening on", "User:registry ALTER on the topic prefix '_'");
-            URI url = URI.create(log.toString().replaceFirst("(?s).*(http://[0-9.:]+).*", "$1/v1/mirrors/west"));
+            URI url = URI.create(log.toString().replaceFirst("(?s).*(http://[0-9.:]+).*", "$1/v1/mirrors/"));
 
-            assertThat(create(url, "secret")).contains("KM3011", "ALTER on the cluster");
-            assertThat(create(url, "wrong")).contains("KM3010");
+            URI west = url.resolve("west");
+            assertThat(send(west, "wrong", "PUT", "").body()).contains("KM3010");
+            Console created = Console.run("--command-config", config, "create", "west", "--source", "west");
+            assertThat(created.exitCode()).as(created.toString()).isZero();
+            requireGrantWorks(west, "GET", "", "KM2001");
+            requireGrantWorks(west, "PATCH", "{'set':{'on.gap':'fail'},'dryRun':true}", "KM3011");
+            requireGrantWorks(url.resolve("north"), "PUT", "{'source':'north','dryRun':true}", "KM3011");
         } finally {
             thread.shutdownNow();
         }
     }
 
-    private static String create(URI url, String password) throws IOException, InterruptedException {
+    private static void requireGrantWorks(URI url, String method, String body, String error) throws Exception {
+        String rejection = send(url, "secret", method, body).body();
+        assertThat(rejection).contains(error, "User:shop").doesNotContain(cluster.bootstrapServers());
+        PrintedAdvice.grant(
+                cluster, Json.MAPPER.readTree(rejection).findPath("whatToDo").asText());
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            HttpResponse<String> response = send(url, "secret", method, body);
+            assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        });
+    }
+
+    private static HttpResponse<String> send(URI url, String password, String method, String body)
+            throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(url)
                 .header("Authorization", ApiServersIT.basic("shop", password))
-                .PUT(HttpRequest.BodyPublishers.noBody())
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
                 .build();
         return HttpClient.newBuilder()
                 .proxy(HttpClient.Builder.NO_PROXY)
                 .build()
-                .send(request, HttpResponse.BodyHandlers.ofString())
-                .body();
+                .send(request, HttpResponse.BodyHandlers.ofString());
     }
 }

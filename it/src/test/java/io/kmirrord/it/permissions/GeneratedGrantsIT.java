@@ -8,6 +8,7 @@ import static io.kmirrord.it.permissions.SecuredDestination.RECOVERY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Places;
@@ -28,6 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -276,5 +279,42 @@ final class GeneratedGrantsIT {
         Console replayed = as(RECOVERY, replay);
         assertThat(replayed.exitCode()).as(replayed.toString()).isEqualTo(ExitCode.OK);
         assertThat(replayed.out()).contains(TOPIC + ".recovered");
+    }
+
+    @Test
+    @Order(6)
+    void theGrantsInARejectedStartAndAFailedPartitionWorkAsPrinted() throws Exception {
+        String topic = "payments";
+        change(east, true, SiteAcls.bindings(DAEMONS, List.of(Permission.onTopic(Role.DAEMON, topic))));
+        change(east, true, SiteAcls.bindings(OPERATOR, List.of(Permission.onTopic(Role.OPERATOR, topic))));
+        Records.create(west.cluster(), topic, 1, 1);
+        Records.write(west.cluster(), topic, 1, 10);
+        run(ExitCode.OK, "east create payments --source west --set groups.exclude=.*");
+
+        String start = "east start payments --topics payments";
+        String rejected = run(ExitCode.REFUSED, start);
+        assertThat(rejected).contains("or is hidden from the mirror", "User:" + MIRROR + " on the source");
+        PrintedAdvice.grant(west.cluster(), rejected);
+        List<AclBinding> read = SiteAcls.bindings(MIRROR, List.of(Permission.READ_TOPICS.on(topic)));
+        soon().until(() -> west.acls().on(topic).containsAll(read));
+        run(ExitCode.OK, start);
+
+        change(west, false, read);
+        Records.write(west.cluster(), topic, 1, 10);
+        JsonNode failure = soon().until(
+                        () -> as(OPERATOR, "east describe payments --all -o json")
+                                .json()
+                                .findPath("failure"),
+                        JsonNode::isObject);
+        assertThat(failure.path("code").asText()).isEqualTo("SOURCE_UNAUTHORIZED");
+        PrintedAdvice.grant(west.cluster(), failure.path("detail").asText());
+        TopicPartition partition = new TopicPartition(topic, 0);
+        try (Admin admin = east.cluster().admin()) {
+            soon().until(() -> admin.listOffsets(Map.of(partition, OffsetSpec.latest()))
+                            .partitionResult(partition)
+                            .get()
+                            .offset()
+                    == 20);
+        }
     }
 }

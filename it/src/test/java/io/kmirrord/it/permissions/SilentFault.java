@@ -115,7 +115,7 @@ record SilentFault(String name, Change change, List<String> printed) {
         List<String> printed = switch (right) {
             case "READ on __mirror_state" -> List.of("needs READ on topic __mirror_state", GRANT);
             // The daemon cannot report anything to mirrorctl.
-            case "WRITE on __mirror_state" -> List.of("/readyz names the cause", "no WRITE on the state topic");
+            case "WRITE on __mirror_state" -> List.of("/readyz names the cause", "a missing permission");
             case "WRITE on kmirrord-__mirror_state-" -> List.of("needs WRITE on the transactional ids", GRANT);
             // It is the only grant that implies DESCRIBE on the cluster.
             case "ALTER on kafka-cluster" -> List.of("needs DESCRIBE on the cluster", GRANT);

@@ -145,7 +145,10 @@ public final class Opening {
     private Set<Integer> partitions(TopicMonitor monitor) {
         Set<Integer> all = IntStream.range(0, StatePartitions.COUNT).boxed().collect(Collectors.toSet());
         if (use == Use.READABLE) {
-            all.retainAll(answers.get(monitor.leaders(), "looking up the leaders of topic " + config.stateTopic())
+            all.retainAll(answers.get(
+                            monitor.leaders(),
+                            "looking up the leaders of topic " + config.stateTopic(),
+                            Permission.READ_STATE.on(config.stateTopic()))
                     .keySet());
         }
         return all;
@@ -172,7 +175,7 @@ public final class Opening {
                 throw Problems.of(refusal, "reading topic " + topic, Permission.READ_STATE.on(topic), config);
             });
         }
-        answers.get(read, "reading topic " + config.stateTopic());
+        answers.get(read, "reading topic " + config.stateTopic(), Permission.READ_STATE.on(config.stateTopic()));
     }
 
     private void checkFormat(
@@ -228,7 +231,10 @@ public final class Opening {
                     StatePartitions.of(FormatCheck.RECORD.key()),
                     codec.encode(FormatCheck.RECORD.key()),
                     codec.encode(FormatCheck.RECORD.value())));
-            answers.get(sent, "writing the format to topic " + config.stateTopic());
+            answers.get(
+                    sent,
+                    "writing the format to topic " + config.stateTopic(),
+                    Permission.WRITE_STATE.on(config.stateTopic()));
         }
     }
 }

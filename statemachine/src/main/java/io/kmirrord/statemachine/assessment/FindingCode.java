@@ -289,7 +289,7 @@ public enum FindingCode {
             Name.CODE,
             Text.SHORT,
             "the ISR or min.insync.replicas could not be read",
-            "run `mirrorctl check MIRROR`, which prints any grant that you lack"),
+            "grant any permission that a warning names, or check the destination's brokers"),
     SYNC_UNKNOWN(
             Health.UNKNOWN,
             MoveRule.STALE,

@@ -14,7 +14,7 @@ public enum RehearsalReason {
             "restore the OAuth token endpoint or the KDC, or the network to it; the credentials were not rejected"),
     PERMISSION_MISSING(
             "the daemons' principal lacks a permission on the destination",
-            "grant the permission with kafka-acls.sh on the destination, and remove any ACL that denies it"),
+            "grant the permission with the command in the message, and remove any ACL that denies it"),
     BROKER_UNREACHABLE(
             "a daemon cannot open new connections to a running broker of the destination",
             "check the daemon's bootstrap.servers, the firewall, and the broker's listener and connection limits"),

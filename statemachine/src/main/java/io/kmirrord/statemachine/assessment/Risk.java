@@ -166,7 +166,7 @@ public enum Risk {
     NOT_REHEARSED(
             Status.UNKNOWN,
             "these daemons have not reported a rehearsal of the failover",
-            "start them; if they run, their /readyz names the cause, such as rejected credentials or no WRITE on the state topic"),
+            "start them; if they run, their /readyz names the cause, such as rejected credentials or a missing permission"),
     OLDER_DAEMONS(
             Status.UNKNOWN, "these daemons run a release that does not rehearse the failover", "upgrade the daemons"),
     SOURCE_UNAVAILABLE(Status.UNKNOWN, "the source cannot be read", "retry when the daemons can use the source"),

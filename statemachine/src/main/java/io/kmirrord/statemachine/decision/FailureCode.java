@@ -31,7 +31,7 @@ public enum FailureCode {
     SOURCE_UNAUTHORIZED(
             true,
             "the mirror's principal may not read the source topic",
-            "run `mirrorctl check MIRROR`, which prints the missing grant"),
+            "run the command in the message; `mirrorctl check MIRROR` prints the missing grants of all topics"),
     SOURCE_UNSUPPORTED(
             true, "the source's Kafka version is too old", "upgrade the source brokers to Kafka 2.1 or later"),
     /** The source responded with an error that neither a retry nor new metadata resolves, and that has no code of its own. */
@@ -84,7 +84,7 @@ public enum FailureCode {
     POSITION_UNREADABLE(
             true,
             "the source's state topic cannot be read",
-            "check the leaders of that topic, and run `mirrorctl check MIRROR`, which prints any missing grant"),
+            "check the leaders of that topic, or grant the permission that the message names"),
     CUT_OVER_LIMIT(
             false,
             "the destination has more records to truncate than the mirror allows",

@@ -21,7 +21,9 @@ public record Grant(Resource resource, Set<Operation> operations) {
     /** The shell variable for the client properties file of a principal that can change ACLs. */
     public static final String ADMIN_CONFIG = "ADMIN_CONFIG";
 
-    static final String TOOL = "kafka-acls.sh";
+    /** Occurs in every printed command. */
+    public static final String TOOL = "kafka-acls.sh";
+
     static final String ADD = " --add ";
     static final String PRINCIPAL = "--allow-principal ";
 
@@ -96,26 +98,16 @@ public record Grant(Resource resource, Set<Operation> operations) {
     }
 
     static String tool(String bootstrapServers) {
-        return TOOL + " --bootstrap-server " + Commands.word(bootstrapServers) + " --command-config \"${" + ADMIN_CONFIG
-                + ":?}\"";
+        String servers = bootstrapServers.isEmpty() ? "\"${BOOTSTRAP_SERVERS:?}\"" : Commands.word(bootstrapServers);
+        return TOOL + " --bootstrap-server " + servers + " --command-config \"${" + ADMIN_CONFIG + ":?}\"";
     }
 
-    /**
-     * Returns advice for a message whose author knows neither the principal nor the cluster's address. {@link Grantee#complete} adds both.
-     *
-     * @param cluster its name, or a phrase such as {@code the source}
-     */
-    public String advice(Role role, String cluster) {
-        return "grant " + text() + " to " + role.text() + " on " + cluster + " with `" + TOOL + ADD + options(role)
-                + "`";
-    }
-
-    /** Like the other overload, for the roles of a daemon: MIRROR on the source, and DAEMON on the destination. */
+    /** See {@link Grants#advice(Role)}. */
     public String advice(Role role) {
-        return advice(role, role.cluster());
+        return new Grants(List.of(this)).advice(role);
     }
 
-    private String optionsFor(String word) {
+    String optionsFor(String word) {
         return PRINCIPAL + word
                 + operations.stream()
                         .map(operation -> " --operation " + operation.word())

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  *
  * @param name a principal, or a phrase that identifies it, such as {@code the principal of OAuth client app}
  * @param certain whether an ACL can use the name as it is
- * @param servers the client's bootstrap servers
+ * @param servers the client's bootstrap servers; empty for a placeholder in {@link #complete}
  */
 public record Grantee(String name, boolean certain, String servers) {
     private static final String PLACEHOLDER = "\"${PRINCIPAL:?}\"";
@@ -26,15 +26,15 @@ public record Grantee(String name, boolean certain, String servers) {
      * commands that grant them.
      */
     public String needs(Grant... grants) {
-        List<Grant> all = List.of(grants);
-        String principal = certain ? Commands.word(name) : PLACEHOLDER;
-        boolean onCluster = all.get(all.size() - 1).resource().equals(Resource.CLUSTER);
-        return name + " needs "
-                + all.stream().map(Grant::text).collect(Collectors.joining(", and "))
-                + (onCluster ? " at " : " of the cluster at ") + servers + "; grant that with "
-                + all.stream()
-                        .map(grant -> "`" + grant.command(servers, principal) + "`")
-                        .collect(Collectors.joining(" and "));
+        return needs(new Grants(List.of(grants)));
+    }
+
+    /** See the other overload. */
+    public String needs(Grants grants) {
+        boolean onCluster = grants.all().get(grants.all().size() - 1).resource().equals(Resource.CLUSTER);
+        return name + " needs " + grants.text() + (onCluster ? " at " : " of the cluster at ") + servers
+                + "; grant that with "
+                + grants.commands(Grant.tool(servers), certain ? Commands.word(name) : PLACEHOLDER);
     }
 
     /**

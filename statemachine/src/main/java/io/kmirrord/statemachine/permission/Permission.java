@@ -8,12 +8,15 @@ import static io.kmirrord.statemachine.permission.Feature.GROUP_CONFIGS;
 import static io.kmirrord.statemachine.permission.Feature.GROUP_SYNC;
 import static io.kmirrord.statemachine.permission.Feature.ON_DEMAND;
 import static io.kmirrord.statemachine.permission.Feature.SAFEGUARDS;
+import static io.kmirrord.statemachine.permission.Role.CALLER;
 import static io.kmirrord.statemachine.permission.Role.DAEMON;
 import static io.kmirrord.statemachine.permission.Role.MIRROR;
 import static io.kmirrord.statemachine.permission.Role.OPERATOR;
 import static io.kmirrord.statemachine.permission.Role.RECOVERY;
 import static io.kmirrord.statemachine.permission.Role.VIEWER;
 
+import io.kmirrord.statemachine.settings.TopicNames;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -68,6 +71,8 @@ public enum Permission {
             Operation.WRITE,
             Target.OWN_TRANSACTIONS,
             new Use(DAEMON, BASIC, "writing partition states and group offsets")),
+    DESCRIBE_MIRROR(Operation.DESCRIBE, Target.MIRROR_ACL, new Use(CALLER, ON_DEMAND, "seeing a mirror")),
+    ALTER_MIRROR(Operation.ALTER, Target.MIRROR_ACL, new Use(CALLER, ON_DEMAND, "changing it")),
     READ_TOPICS(
             Operation.READ,
             Target.TOPICS,
@@ -76,14 +81,19 @@ public enum Permission {
             new Use(RECOVERY, BASIC, "finding the records that a replay must omit")),
     WRITE_TOPICS(Operation.WRITE, Target.TOPICS, new Use(RECOVERY, ON_DEMAND, "`salvage replay --to-original`")),
     DELETE_TOPICS(Operation.DELETE, Target.TOPICS, new Use(DAEMON, ON_DEMAND, "`start --replace-empty`")),
-    ALTER_TOPICS(Operation.ALTER, Target.TOPICS, new Use(DAEMON, BASIC, "adding partitions")),
+    ALTER_TOPICS(
+            Operation.ALTER,
+            Target.TOPICS,
+            new Use(DAEMON, BASIC, "adding partitions"),
+            new Use(CALLER, ON_DEMAND, "changing a topic's replication")),
     DESCRIBE_TOPICS(
             Operation.DESCRIBE,
             Target.TOPICS,
             new Use(DAEMON, BASIC, "leaders and topic ids"),
             new Use(MIRROR, BASIC, "leaders, discovery"),
             new Use(OPERATOR, BASIC, "leaders, topic ids and offsets"),
-            new Use(VIEWER, BASIC, "leaders")),
+            new Use(VIEWER, BASIC, "leaders"),
+            new Use(CALLER, ON_DEMAND, "seeing and naming a topic")),
     ALTER_TOPIC_CONFIGS(
             Operation.ALTER_CONFIGS,
             Target.TOPICS,
@@ -153,7 +163,8 @@ public enum Permission {
             new Use(
                     DAEMON,
                     SAFEGUARDS,
-                    "moving leadership away from a dead daemon; adding replicas to the state topic")),
+                    "moving leadership away from a dead daemon; adding replicas to the state topic"),
+            new Use(CALLER, ON_DEMAND, "every request on every mirror; a reversal needs it on both clusters")),
     DESCRIBE_CLUSTER(
             Operation.DESCRIBE,
             Target.CLUSTER,
@@ -174,9 +185,6 @@ public enum Permission {
             Operation.CLUSTER_ACTION,
             Target.CLUSTER,
             new Use(MIRROR, ON_DEMAND, "comparing leader epochs on a source before Kafka 2.3"));
-
-    /** Advice for a message that lacks the name of a resource, or the certainty that a permission is missing. */
-    public static final String CHECK = "`mirrorctl check MIRROR` prints any missing grant";
 
     /**
      * A role's need for a permission.
@@ -205,6 +213,28 @@ public enum Permission {
                 .flatMap(permission -> scope.resources(permission.target).stream()
                         .map(resource -> Grant.of(permission.operation, resource)))
                 .toList());
+    }
+
+    /** Returns all that a role always needs on a mirrored topic, so that one denial does not follow another. */
+    public static Grant onTopic(Role role, String topic) {
+        Resource resource = Resource.literal(Resource.Type.TOPIC, topic);
+        return Grant.least(Stream.of(values())
+                        .filter(permission -> permission.target == Target.TOPICS)
+                        .filter(permission ->
+                                permission.uses.stream().anyMatch(use -> use.role() == role && use.feature() == BASIC))
+                        .map(permission -> permission.on(resource))
+                        .toList())
+                .get(0);
+    }
+
+    /**
+     * Returns the advice for a topic that the source does not list, because Kafka omits what a principal may not describe.
+     *
+     * @param topic as the destination names it
+     */
+    public static String ifHidden(String topic, TopicNames names) {
+        return "if it exists, "
+                + onTopic(MIRROR, names.source(topic).orElse(topic)).advice(MIRROR);
     }
 
     public Operation operation() {
@@ -236,20 +266,17 @@ public enum Permission {
         return Grant.of(operation, resource);
     }
 
-    /** Returns advice without any name, such as {@code grant READ on the topic to the mirror's principal}. */
+    /** Returns this permission on the topics or groups with these names, sorted; without any, on {@link Resource#UNNAMED}. */
+    public Grants onAll(Collection<String> names) {
+        return new Grants(
+                (names.isEmpty() ? Stream.of(Resource.UNNAMED) : names.stream().sorted())
+                        .map(this::on)
+                        .toList());
+    }
+
+    /** Returns advice without any name, for a result of {@code check}, which prints the commands after its results. */
     public String hint(Role role) {
         return "grant " + operation + " on the " + target.type().word(' ') + " to " + role.text();
-    }
-
-    /** Returns advice for a permission that may be missing on many topics or groups. */
-    public String hints(Role role) {
-        return "grant " + operation + " on the " + target.type().word(' ') + "s to " + role.text() + " on "
-                + role.cluster() + " (" + CHECK + ")";
-    }
-
-    /** Returns one possible cause of an absence, because Kafka omits from its lists what a principal may not describe. */
-    public String suspicion(Role role) {
-        return role.text() + " lacks " + operation + " on the " + target.type().word(' ');
     }
 
     /** Returns this permission, whose target must be the cluster. */

@@ -11,6 +11,9 @@ import java.util.Locale;
  */
 public record Resource(Type type, String name, boolean prefixed) {
     public static final String WILDCARD = "*";
+    /** Stands for the names that a message does not know or may not show. A command has a shell variable in its place. */
+    public static final String UNNAMED = "";
+
     public static final Resource CLUSTER = literal(Type.CLUSTER, "kafka-cluster");
 
     /** A type of resource, with the name of Kafka's own constant. */
@@ -55,8 +58,8 @@ public record Resource(Type type, String name, boolean prefixed) {
             return "the cluster";
         }
         String noun = type.word(' ');
-        if (isWildcard()) {
-            return "all " + noun + "s";
+        if (isWildcard() || name.equals(UNNAMED)) {
+            return (isWildcard() ? "all " : "the ") + noun + "s";
         }
         return prefixed ? "the " + noun + "s with the prefix " + name : noun + " " + name;
     }
@@ -66,6 +69,6 @@ public record Resource(Type type, String name, boolean prefixed) {
         return type == Type.CLUSTER
                 ? "--cluster"
                 : (prefixed ? "--resource-pattern-type prefixed --" : "--") + type.word('-') + " "
-                        + Commands.word(name);
+                        + (name.equals(UNNAMED) ? "\"${" + type + ":?}\"" : Commands.word(name));
     }
 }

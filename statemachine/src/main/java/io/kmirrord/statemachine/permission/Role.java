@@ -12,7 +12,9 @@ public enum Role {
     /** The people and scripts that only read reports. */
     VIEWER("the viewer's principal"),
     /** Changes production topics after a failover: extends their tombstone retention, and replays salvages. Needed on both clusters. */
-    RECOVERY("the recovery principal");
+    RECOVERY("the recovery principal"),
+    /** The callers of the admin API, which tests their permissions and then acts as an operator. */
+    CALLER("the caller's principal");
 
     private final String text;
 
@@ -26,7 +28,7 @@ public enum Role {
     }
 
     /** Returns the cluster on which a daemon has this role. */
-    String cluster() {
+    public String cluster() {
         return this == MIRROR ? "the source" : "the destination";
     }
 

@@ -21,6 +21,9 @@ public record Scope(
     /** Precedes a mirror's name in the name of its journal topic. */
     public static final String JOURNAL = "__mirror_journal.";
 
+    /** Precedes a mirror's name in the topic name whose ACLs stand for those of the mirror. */
+    public static final String MIRROR_ACL = "__mirror_acl.";
+
     public Scope {
         topics = List.copyOf(topics);
         groups = List.copyOf(groups);
@@ -45,6 +48,7 @@ public record Scope(
             case PROGRESS_TOPIC -> List.of(Resource.literal(type, progressTopic));
             case OWN_TRANSACTIONS -> List.of(transactionsOf(stateTopic));
             case JOURNALS -> List.of(Resource.prefix(type, JOURNAL));
+            case MIRROR_ACL -> List.of(Resource.prefix(type, MIRROR_ACL));
             case TOPICS -> covering(type, topics);
             case RECOVERED_TOPICS ->
                 covering(type, topics).stream().map(Scope::recovered).toList();

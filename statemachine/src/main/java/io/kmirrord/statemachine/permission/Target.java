@@ -9,6 +9,8 @@ public enum Target {
     OWN_TRANSACTIONS(Resource.Type.TRANSACTIONAL_ID),
     /** The journal topics of consistent failover. */
     JOURNALS(Resource.Type.TOPIC),
+    /** The topic name whose ACLs stand for those of a mirror in the admin API. */
+    MIRROR_ACL(Resource.Type.TOPIC),
     /** The topics that are mirrored. */
     TOPICS(Resource.Type.TOPIC),
     /** The topics that {@code salvage replay} creates. */

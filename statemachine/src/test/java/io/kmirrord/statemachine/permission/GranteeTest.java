@@ -3,6 +3,7 @@ package io.kmirrord.statemachine.permission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class GranteeTest {
@@ -40,6 +41,26 @@ final class GranteeTest {
                         "--bootstrap-server a:1 ",
                         "--allow-principal \"${DAEMON_PRINCIPAL:?}\"");
         assertThat(CLIENT.complete(Role.DAEMON, completed)).isEqualTo(completed);
+    }
+
+    @Test
+    void grantsThatDifferInTheirNamesShareACommandOfLimitedLength() {
+        List<String> topics = List.of("l", "k", "j", "i", "h", "g", "f", "e", "d", "c", "b", "a");
+        assertThat(USER.needs(Permission.DESCRIBE_TOPICS.onAll(topics)))
+                .contains("needs DESCRIBE on topic a and topic b and", "--operation Describe --topic a --topic b ")
+                .endsWith("--topic j`, and likewise for 2 more");
+    }
+
+    @Test
+    void anUnknownNameOrAddressIsAVariableThatTheShellRequires() {
+        assertThat(new Grantee("User:ada", true, "")
+                        .complete(
+                                Role.DAEMON,
+                                Permission.READ_GROUPS.onAll(List.of()).advice(Role.DAEMON)))
+                .contains(
+                        "grant READ on the groups to",
+                        "--bootstrap-server \"${BOOTSTRAP_SERVERS:?}\" ",
+                        "--group \"${GROUP:?}\"`");
     }
 
     @Test

@@ -53,7 +53,7 @@ final class GapWarnings {
                     + " cannot be read. A topic with one"
                     + " partition that is compacted or retained for years gets no offset gap unless "
                     + GapConflicts.STATE_LOGS + "=false. To read them, "
-                    + destination.caller().needs(Permission.DESCRIBE_TOPIC_CONFIGS.on(unread.get(0))));
+                    + destination.caller().needs(Permission.DESCRIBE_TOPIC_CONFIGS.onAll(unread)));
         }
         return warnings;
     }

@@ -193,18 +193,21 @@ public final class KafkaPermissions implements Permissions {
      * request changes nothing: it only validates, and no topic can grow to one partition.
      */
     @Override
-    public boolean mayAlter(Set<String> topics) {
+    public Set<String> unalterable(Set<String> topics) {
         return administrator
-                || admin
+                ? Set.of()
+                : admin
                         .createPartitions(
                                 topics.stream()
                                         .collect(
                                                 Collectors.toMap(topic -> topic, topic -> NewPartitions.increaseTo(1))),
                                 new CreatePartitionsOptions().validateOnly(true))
                         .values()
-                        .values()
+                        .entrySet()
                         .stream()
-                        .allMatch(KafkaPermissions::isAuthorized);
+                        .filter(result -> !isAuthorized(result.getValue()))
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet());
     }
 
     private static boolean isAuthorized(KafkaFuture<?> result) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.server.access;
 
+import io.kmirrord.statemachine.permission.Scope;
 import io.kmirrord.statetopic.StateTopicConfig;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +22,7 @@ public interface Permissions extends AutoCloseable {
 
     /** Returns the topic name whose ACLs stand for those of a mirror. No such topic needs to exist. */
     static String resource(String mirror) {
-        return "__mirror_acl." + mirror;
+        return Scope.MIRROR_ACL + mirror;
     }
 
     /** Returns whether the caller has ALTER on the cluster, with which it could grant itself anything else. */
@@ -30,8 +31,12 @@ public interface Permissions extends AutoCloseable {
     /** Returns the names on which the caller has DESCRIBE, whether or not the topics exist. */
     Set<String> describable(Set<String> topics);
 
-    /** Returns whether the caller has ALTER on all names, whether or not the topics exist. */
-    boolean mayAlter(Set<String> topics);
+    /** Returns the names on which the caller lacks ALTER, whether or not the topics exist. */
+    Set<String> unalterable(Set<String> topics);
+
+    default boolean mayAlter(Set<String> topics) {
+        return unalterable(topics).isEmpty();
+    }
 
     @Override
     void close();

@@ -140,7 +140,7 @@ final class SourceLogs {
                     if (!list.isComplete()) {
                         throw new NoAnswerException("the source's groups cannot all be listed: "
                                 + (list.problems().isEmpty()
-                                        ? GroupList.HIDDEN_REMEDY
+                                        ? GroupList.remedy(list.hidden())
                                         : String.join("; ", list.problems())));
                     }
                     return groups.offsets(synced.of(list));

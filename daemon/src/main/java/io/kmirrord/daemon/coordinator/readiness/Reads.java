@@ -3,6 +3,8 @@ package io.kmirrord.daemon.coordinator.readiness;
 
 import static io.kmirrord.statemachine.permission.Permission.DESCRIBE_CLUSTER;
 import static io.kmirrord.statemachine.permission.Permission.DESCRIBE_CLUSTER_CONFIGS;
+import static io.kmirrord.statemachine.permission.Permission.DESCRIBE_GROUPS;
+import static io.kmirrord.statemachine.permission.Permission.onTopic;
 
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
@@ -25,6 +27,8 @@ import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.brokers.BrokerConfig;
 import io.kmirrord.statemachine.permission.Grant;
 import io.kmirrord.statemachine.permission.Grantee;
+import io.kmirrord.statemachine.permission.Resource;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
@@ -57,8 +61,8 @@ final class Reads {
         CLUSTER(DESCRIBE_CLUSTER.onCluster()),
         CLUSTER_CONFIGS(DESCRIBE_CLUSTER_CONFIGS.onCluster()),
         /** For this one and the next, the check of permissions has the names and prints the grants. */
-        TOPICS("READ and DESCRIBE_CONFIGS on the topics"),
-        GROUPS("DESCRIBE on the groups");
+        TOPICS(onTopic(Role.MIRROR, Resource.UNNAMED).text()),
+        GROUPS(DESCRIBE_GROUPS.on(Resource.UNNAMED).text());
 
         private final String text;
 

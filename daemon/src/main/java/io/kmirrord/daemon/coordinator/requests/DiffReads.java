@@ -36,6 +36,7 @@ import io.kmirrord.statemachine.diff.Unread;
 import io.kmirrord.statemachine.settings.ExcludedUsers;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.NameList;
+import io.kmirrord.statemachine.settings.TopicNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -135,8 +136,12 @@ record DiffReads(
             }
         });
         return Part.of(new TopicComparison(
-                        source, unavailable, here, desiredStates, facts.mirror().elsewhere())
+                        source, unavailable, here, desiredStates, facts.mirror().elsewhere(), topicNames())
                 .differences());
+    }
+
+    private TopicNames topicNames() {
+        return TopicNames.of(facts.mirror().definition().config());
     }
 
     private Part configs(MirrorSettings settings) {
@@ -188,8 +193,8 @@ record DiffReads(
             }
         }
         differences.addAll(ConfigComparison.inherited(compared));
-        List<Unread> unread = new ArrayList<>(denied(Side.SOURCE, there));
-        unread.addAll(denied(Side.DESTINATION, here));
+        List<Unread> unread = new ArrayList<>(denied(Side.SOURCE, there, topicNames()));
+        unread.addAll(denied(Side.DESTINATION, here, TopicNames.SAME));
         if (!incomplete.isEmpty()) {
             unread.add(new Unread(
                     Subject.CONFIGS,
@@ -207,13 +212,13 @@ record DiffReads(
     }
 
     /** Omits missing topics, which the comparison of topics reports. */
-    private static List<Unread> denied(Side side, Map<String, ConfigAnswer> answers) {
+    private static List<Unread> denied(Side side, Map<String, ConfigAnswer> answers, TopicNames onSide) {
         Set<String> names = new TreeSet<>();
         Set<String> reasons = new TreeSet<>();
         answers.forEach((name, answer) -> {
             ConfigRefusal refusal = answer.refusal();
             if (refusal != null && refusal.kind() != ConfigRefusal.Kind.MISSING) {
-                names.add(name);
+                names.add(onSide.source(name).orElse(name));
                 reasons.add(refusal.text());
             }
         });

@@ -188,7 +188,7 @@ final class GroupsLeft {
                 .hidden()
                 .forEach(entry -> obstacles.add(Obstacle.lasting(
                         Cause.GROUPS_HIDDEN,
-                        "groups " + entry + ": " + GroupList.HIDDEN + "; " + GroupList.HIDDEN_REMEDY)));
+                        "groups " + entry + ": " + GroupList.HIDDEN + "; " + GroupList.remedy(List.of(entry)))));
         new TreeMap<>(theirs.offsets().failed())
                 .forEach((group, why) -> unreadable(Cause.GROUP_UNREAD_ON_SOURCE, group, "the source", why));
         if (groups.isEmpty()) {

@@ -14,7 +14,7 @@ import io.kmirrord.daemon.sync.groups.LogRanges;
 import io.kmirrord.daemon.sync.groups.LogStarts;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.Skipped;
@@ -150,9 +150,9 @@ final class SurveyedTopics {
                     ? skipped(
                             name,
                             code.name(),
-                            "cannot be read on the source: it was deleted, or "
-                                    + Permission.DESCRIBE_TOPICS.suspicion(Role.MIRROR),
-                            Permission.CHECK)
+                            "cannot be read on the source: it was deleted, or is hidden from the mirror",
+                            Permission.ifHidden(
+                                    name, TopicNames.of(facts.definition().config())))
                     : skipped(name, code.name(), "cannot be read on the source: " + why, "");
         }
         return own == null ? notStarted(name) : null;

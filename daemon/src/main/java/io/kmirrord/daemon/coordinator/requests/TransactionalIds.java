@@ -6,6 +6,7 @@ import static io.kmirrord.daemon.shard.Calls.await;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Resource;
 import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Plural;
@@ -88,7 +89,7 @@ final class TransactionalIds {
                 : call.apply(left).orTimeout(left.toNanos(), TimeUnit.NANOSECONDS));
     }
 
-    private static String text(Set<Long> producers, Map<Long, String> ids) {
+    private String text(Set<Long> producers, Map<Long, String> ids) {
         List<String> parts = new ArrayList<>();
         if (!ids.isEmpty()) {
             NameList shown = NameList.first(
@@ -99,8 +100,15 @@ final class TransactionalIds {
                 .filter(producer -> !ids.containsKey(producer))
                 .count();
         if (unnamed > 0) {
-            parts.add("unknown for " + Plural.of(unnamed, "producer id") + " (no longer in use, or "
-                    + Permission.DESCRIBE_ALL_TRANSACTIONS.suspicion(Role.MIRROR) + ")");
+            parts.add("unknown for " + Plural.of(unnamed, "producer id")
+                    + " (no longer in use, or hidden from the mirror; to see hidden ids, "
+                    + source.grantee()
+                            .complete(
+                                    Role.MIRROR,
+                                    Permission.DESCRIBE_ALL_TRANSACTIONS
+                                            .on(Resource.WILDCARD)
+                                            .advice(Role.MIRROR))
+                    + ")");
         }
         return String.join("; ", parts);
     }

@@ -9,7 +9,6 @@ import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
@@ -72,7 +71,7 @@ record DiscoveryPlan(
             } else if (topic == null
                     && own.desired().state() == Desired.MIRRORING
                     && !source.unavailable().containsKey(name)) {
-                refused.put(name, notListed(name));
+                refused.put(name, notListed(name, settings));
             } else if (topic == null || !topic.id().equals(own.topicId())) {
                 return;
             } else if (there == null && topic.highestEpoch() >= 0) {
@@ -147,13 +146,12 @@ record DiscoveryPlan(
     }
 
     /** Kafka's list of topics leaves out those that may not be described. */
-    private static Refusal notListed(String topic) {
+    private static Refusal notListed(String topic, MirrorSettings settings) {
         return Refusal.topic(
                         RefusalCode.NO_TOPIC,
                         topic,
-                        "is not listed by the source: it was deleted, or "
-                                + Permission.DESCRIBE_TOPICS.suspicion(Role.MIRROR))
-                .advising(Permission.CHECK + "; if there is none, stop the topic");
+                        "is not listed by the source: it was deleted, or is hidden from the mirror")
+                .advising(Permission.ifHidden(topic, settings.topicNames()) + "; otherwise stop the topic");
     }
 
     private static Refusal paused(String mirror, String topic) {

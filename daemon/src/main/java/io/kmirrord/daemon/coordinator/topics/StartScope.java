@@ -7,8 +7,8 @@ import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.Names;
+import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.Editions;
@@ -165,9 +165,8 @@ public final class StartScope {
                         Refusal.topic(
                                         RefusalCode.NO_TOPIC,
                                         name,
-                                        "does not exist on the source, or "
-                                                + Permission.DESCRIBE_TOPICS.suspicion(Role.MIRROR))
-                                .advising(Permission.CHECK));
+                                        "does not exist on the source, or is hidden from the mirror")
+                                .advising(Permission.ifHidden(name, TopicNames.of(definition.config()))));
             }
         }
         return missing;

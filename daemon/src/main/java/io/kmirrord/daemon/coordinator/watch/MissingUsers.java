@@ -9,6 +9,8 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.SyncReason;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.ExcludedUsers;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.Skipped;
@@ -61,11 +63,13 @@ public final class MissingUsers implements PeriodicCheck.Work<Optional<ExcludedU
             return List.of();
         }
         ClusterAccounts source = calls.source().admin().accounts();
+        Role role = Role.MIRROR;
         try {
             Map<String, List<String>> there = new TreeMap<>(await(source::users));
             there.keySet().removeIf(excluded.get()::contains);
             // The mirror's own user is not a client that moves.
             source.ownUser().ifPresent(there::remove);
+            role = Role.DAEMON;
             return there.isEmpty()
                     ? List.of()
                     : missing(there, await(calls.parts().accounts()::users));
@@ -74,7 +78,14 @@ public final class MissingUsers implements PeriodicCheck.Work<Optional<ExcludedU
                 throw e;
             }
             LOG.info(
-                    "mirror {}: SCRAM users are not compared; retrying in an hour: {}", calls.mirror(), e.getMessage());
+                    "mirror {}: SCRAM users are not compared; retrying in an hour: {}",
+                    calls.mirror(),
+                    e.reason() instanceof AuthorizationException
+                            ? calls.state()
+                                    .completed(Permission.DESCRIBE_CLUSTER
+                                            .onCluster()
+                                            .advice(role))
+                            : e.getMessage());
             retryAtMs = calls.nowMs() + REJECTED_PAUSE_MS;
             return List.of();
         }

@@ -95,7 +95,7 @@ public final class GroupConfigComparison {
                         side,
                         "the configs of " + UnreadTexts.shown(failed.keySet()) + " cannot be read on the " + side + ": "
                                 + why,
-                        UnreadTexts.onMany(Permission.DESCRIBE_GROUP_CONFIGS, side)
+                        Permission.DESCRIBE_GROUP_CONFIGS.onAll(failed.keySet()).advice(UnreadTexts.role(side))
                                 + ", or set groups.configs.sync.enabled=false"));
     }
 }

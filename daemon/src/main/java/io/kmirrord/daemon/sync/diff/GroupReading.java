@@ -56,8 +56,8 @@ public record GroupReading(GroupList list, GroupOffsets offsets) {
         }
         List<Unread> unread = new ArrayList<>(unread(Side.SOURCE, source));
         for (String entry : source.list().hidden()) {
-            unread.add(
-                    new Unread(Subject.GROUPS, Side.SOURCE, entry + ": " + GroupList.HIDDEN, GroupList.HIDDEN_REMEDY));
+            unread.add(new Unread(
+                    Subject.GROUPS, Side.SOURCE, entry + ": " + GroupList.HIDDEN, GroupList.remedy(List.of(entry))));
         }
         unread.addAll(unread(Side.DESTINATION, here));
         return new Part(

@@ -6,7 +6,7 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.diff.Difference;
 import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.statemachine.settings.TopicNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,8 @@ public record TopicComparison(
         Map<String, String> unavailable,
         Map<String, Topic> here,
         Map<String, Desired> desiredStates,
-        Map<String, String> elsewhere) {
+        Map<String, String> elsewhere,
+        TopicNames topicNames) {
     public TopicComparison {
         source = Map.copyOf(source);
         unavailable = Map.copyOf(unavailable);
@@ -114,8 +115,8 @@ public record TopicComparison(
     private String gone(String name) {
         String why = unavailable.get(name);
         return why == null
-                ? "the topic was deleted on the source, or " + Permission.DESCRIBE_TOPICS.suspicion(Role.MIRROR)
-                        + "; the destination topic is kept, and " + Permission.CHECK
+                ? "the topic was deleted on the source, or is hidden from the mirror, and the destination topic is kept; "
+                        + Permission.ifHidden(name, topicNames)
                 : "cannot be used on the source: " + why;
     }
 

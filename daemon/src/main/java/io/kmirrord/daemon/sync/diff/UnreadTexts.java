@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -33,7 +34,7 @@ public final class UnreadTexts {
                     "omit the subject with --only, or upgrade that cluster");
         }
         if (problem instanceof AuthorizationException) {
-            return new Unread(subject, side, where + Problems.text(problem), grant(subject, side));
+            return new Unread(subject, side, where + Problems.text(problem), grant(subject, side, List.of()));
         }
         if (Problems.isConnectionLimit(problem)) {
             return new Unread(
@@ -61,7 +62,7 @@ public final class UnreadTexts {
     public static Unread of(Side side, AclRefusal refusal) {
         String where = "cannot be read on the " + side + ": ";
         return switch (refusal.kind()) {
-            case DENIED -> new Unread(Subject.ACLS, side, where + refusal.text(), grant(Subject.ACLS, side));
+            case DENIED -> new Unread(Subject.ACLS, side, where + refusal.text(), grant(Subject.ACLS, side, List.of()));
             case NO_AUTHORIZER ->
                 new Unread(
                         Subject.ACLS,
@@ -83,7 +84,7 @@ public final class UnreadTexts {
                 subject,
                 side,
                 "those of " + shown(names) + " cannot be read on the " + side + ": " + why,
-                grant(subject, side));
+                grant(subject, side, names));
     }
 
     /** Returns names in order; beyond a limit, only their number. */
@@ -99,22 +100,17 @@ public final class UnreadTexts {
         };
     }
 
-    private static String grant(Subject subject, Side side) {
+    private static String grant(Subject subject, Side side, Collection<String> names) {
         return switch (subject) {
-            case TOPICS -> onMany(Permission.DESCRIBE_TOPICS, side);
-            case CONFIGS -> onMany(Permission.DESCRIBE_TOPIC_CONFIGS, side);
-            case GROUPS -> onMany(Permission.DESCRIBE_GROUPS, side);
+            case TOPICS -> Permission.DESCRIBE_TOPICS.onAll(names).advice(role(side));
+            case CONFIGS -> Permission.DESCRIBE_TOPIC_CONFIGS.onAll(names).advice(role(side));
+            case GROUPS -> Permission.DESCRIBE_GROUPS.onAll(names).advice(role(side));
             case QUOTAS -> Permission.DESCRIBE_CLUSTER_CONFIGS.onCluster().advice(role(side));
             case ACLS, USERS -> Permission.DESCRIBE_CLUSTER.onCluster().advice(role(side));
         };
     }
 
-    /** Returns the advice for a permission that may be missing on many topics or groups. */
-    static String onMany(Permission permission, Side side) {
-        return permission.hints(role(side));
-    }
-
-    private static Role role(Side side) {
+    static Role role(Side side) {
         return side == Side.SOURCE ? Role.MIRROR : Role.DAEMON;
     }
 

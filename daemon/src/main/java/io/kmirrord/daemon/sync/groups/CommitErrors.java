@@ -72,11 +72,7 @@ final class CommitErrors {
             case GROUP_AUTHORIZATION_FAILED ->
                 "; " + Permission.READ_GROUPS.on(group).advice(Role.DAEMON);
             case TOPIC_AUTHORIZATION_FAILED ->
-                "; "
-                        + topics.stream()
-                                .findFirst()
-                                .map(topic -> Permission.READ_TOPICS.on(topic).advice(Role.DAEMON))
-                                .orElse(Permission.READ_TOPICS.hints(Role.DAEMON));
+                "; " + Permission.READ_TOPICS.onAll(topics).advice(Role.DAEMON);
             default -> ADVICE.getOrDefault(error, "");
         };
         return subject + " were rejected by the destination: " + error.message() + advice;

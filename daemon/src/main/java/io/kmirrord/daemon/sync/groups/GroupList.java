@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
+import io.kmirrord.statemachine.permission.Grants;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Role;
 import java.util.List;
@@ -29,8 +30,6 @@ public record GroupList(
     /** The remedy for {@link #HIDDEN} that needs no grant. */
     public static final String NARROW =
             "set groups.include to the group ids and prefixes (such as app-.*) that it can describe";
-    /** The remedies for {@link #HIDDEN}. */
-    public static final String HIDDEN_REMEDY = Permission.DESCRIBE_GROUPS.hints(Role.MIRROR) + ", or " + NARROW;
 
     public GroupList {
         groups = Map.copyOf(groups);
@@ -38,6 +37,17 @@ public record GroupList(
         hidden = List.copyOf(hidden);
         configurable = Set.copyOf(configurable);
         joined = Set.copyOf(joined);
+    }
+
+    /** Returns the remedies for entries of {@link #hidden}. */
+    public static String remedy(List<String> entries) {
+        return new Grants(entries.stream()
+                                .map(GroupScope::covering)
+                                .map(Permission.DESCRIBE_GROUPS::on)
+                                .distinct()
+                                .toList())
+                        .advice(Role.MIRROR)
+                + ", or " + NARROW;
     }
 
     /** For classic groups. */

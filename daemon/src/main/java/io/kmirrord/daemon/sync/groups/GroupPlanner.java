@@ -158,7 +158,11 @@ final class GroupPlanner {
     }
 
     void hidden(String entry) {
-        skip("groups", entry, SyncReason.SOURCE_UNAUTHORIZED.name(), GroupList.HIDDEN + "; " + GroupList.HIDDEN_REMEDY);
+        skip(
+                "groups",
+                entry,
+                SyncReason.SOURCE_UNAUTHORIZED.name(),
+                GroupList.HIDDEN + "; " + GroupList.remedy(List.of(entry)));
     }
 
     private void skip(String kind, String name, String reason, String text) {

@@ -62,4 +62,11 @@ public final class GroupScope {
                 ? ""
                 : covering.get(0).name();
     }
+
+    /** Returns the resource on which DESCRIBE shows that a listing has all groups of an entry. */
+    static Resource covering(String entry) {
+        return TopicPatterns.parse(List.of(entry)).literals().isEmpty()
+                ? Resource.prefix(Resource.Type.GROUP, prefix(entry))
+                : Resource.literal(Resource.Type.GROUP, entry);
+    }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
-import io.kmirrord.statemachine.permission.Grant;
+import io.kmirrord.statemachine.permission.Grants;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statetopic.kafka.Answers;
@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -57,7 +58,11 @@ public final class ShareCommits implements GroupCommits {
             offsets.forEach((partition, offset) -> starts.put(partition, offset.offset()));
             requests.put(group, admin.alterShareGroupOffsets(group, starts).all());
         });
-        return refusals(requests, "set", Permission.READ_GROUPS);
+        return refusals(
+                requests,
+                "set",
+                Permission.READ_GROUPS,
+                group -> commits.getOrDefault(group, Map.of()).keySet());
     }
 
     /** Removes the start offsets of the partitions' whole topics, as Kafka cannot remove fewer. */
@@ -68,35 +73,42 @@ public final class ShareCommits implements GroupCommits {
             Set<String> topics = partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet());
             requests.put(group, admin.deleteShareGroupOffsets(group, topics).all());
         });
-        return refusals(requests, "delete", Permission.DELETE_GROUPS);
+        return refusals(requests, "delete", Permission.DELETE_GROUPS, group -> removals.getOrDefault(group, Set.of()));
     }
 
     private static CompletableFuture<Map<String, CommitRefusal>> refusals(
-            Map<String, KafkaFuture<Void>> requests, String verb, Permission onGroup) {
+            Map<String, KafkaFuture<Void>> requests,
+            String verb,
+            Permission onGroup,
+            Function<String, Set<TopicPartition>> partitions) {
         Map<String, CommitRefusal> refused = new ConcurrentHashMap<>();
         List<CompletableFuture<?>> all = new ArrayList<>();
         requests.forEach((group, request) -> all.add(Answers.future(request).handle((nothing, problem) -> {
             if (problem != null) {
-                refused.put(group, refusal(Problems.unwrap(problem), verb, onGroup.on(group)));
+                Throwable cause = Problems.unwrap(problem);
+                Grants needed = cause instanceof TopicAuthorizationException
+                        ? Permission.READ_TOPICS.onAll(partitions.apply(group).stream()
+                                .map(TopicPartition::topic)
+                                .collect(Collectors.toSet()))
+                        : onGroup.onAll(Set.of(group));
+                refused.put(group, refusal(cause, verb, needed));
             }
             return null;
         })));
         return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)).thenApply(nothing -> refused);
     }
 
-    private static CommitRefusal refusal(Throwable problem, String verb, Grant onGroup) {
+    private static CommitRefusal refusal(Throwable problem, String verb, Grants needed) {
         return problem instanceof GroupNotEmptyException
                 ? CommitRefusal.MEMBERS
-                : CommitRefusal.because(text(problem, verb, onGroup));
+                : CommitRefusal.because(text(problem, verb, needed));
     }
 
-    private static String text(Throwable problem, String verb, Grant onGroup) {
+    private static String text(Throwable problem, String verb, Grants needed) {
         if (problem instanceof GroupAuthorizationException || problem instanceof TopicAuthorizationException) {
             return "the daemons' principal is not authorized to " + verb + " its start offsets: " + problem.getMessage()
                     + "; "
-                    + (problem instanceof GroupAuthorizationException
-                            ? onGroup.advice(Role.DAEMON)
-                            : Permission.READ_TOPICS.hints(Role.DAEMON));
+                    + needed.advice(Role.DAEMON);
         }
         if (problem instanceof UnsupportedVersionException) {
             return "the destination does not support share groups: upgrade its brokers to 4.2 or later and its"

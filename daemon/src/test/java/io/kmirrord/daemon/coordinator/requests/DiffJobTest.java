@@ -247,11 +247,13 @@ final class DiffJobTest {
                         tuple(
                                 "configs",
                                 Side.SOURCE,
-                                "grant DESCRIBE_CONFIGS on the topics to the mirror's principal User:mirror on the source (`mirrorctl check m` prints any missing grant)"),
+                                "grant DESCRIBE_CONFIGS on topic a to the mirror's principal User:mirror on the source with `kafka-acls.sh --bootstrap-server west:9092"
+                                        + " --command-config \"${ADMIN_CONFIG:?}\" --add --allow-principal User:mirror --operation DescribeConfigs --topic a`"),
                         tuple(
                                 "groups",
                                 Side.SOURCE,
-                                "grant DESCRIBE on the groups to the mirror's principal User:mirror on the source (`mirrorctl check m` prints any missing grant)"),
+                                "grant DESCRIBE on group g to the mirror's principal User:mirror on the source with `kafka-acls.sh --bootstrap-server west:9092"
+                                        + " --command-config \"${ADMIN_CONFIG:?}\" --add --allow-principal User:mirror --operation Describe --group g`"),
                         tuple(
                                 "quotas",
                                 Side.SOURCE,

@@ -111,7 +111,8 @@ final class GroupComparisonTest {
         assertThat(part.differences()).isEmpty();
         assertThat(part.unread()).extracting(Unread::side).containsExactly(Side.SOURCE, Side.DESTINATION);
         assertThat(part.unread().get(0).text()).contains("g cannot be read", "GroupAuthorizationException");
-        assertThat(part.unread().get(0).remedy()).contains("DESCRIBE on the groups", "mirror's principal");
+        assertThat(part.unread().get(0).remedy())
+                .contains("DESCRIBE on group g to the mirror's principal", "--group g`");
         assertThat(part.unread().get(1).text()).contains("coordinator 2 is silent");
     }
 

@@ -7,6 +7,7 @@ import io.kmirrord.daemon.sync.diff.TopicComparison.Topic;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.diff.Difference;
 import io.kmirrord.statemachine.diff.Difference.Kind;
+import io.kmirrord.statemachine.settings.TopicNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,8 @@ final class TopicComparisonTest {
     private final Map<String, String> elsewhere = new HashMap<>();
 
     private List<Difference> differences() {
-        return new TopicComparison(source, unavailable, here, desiredStates, elsewhere).differences();
+        return new TopicComparison(source, unavailable, here, desiredStates, elsewhere, new TopicNames("eu.", ""))
+                .differences();
     }
 
     private Difference only() {
@@ -63,7 +65,9 @@ final class TopicComparisonTest {
         assertThat(only().kind()).isEqualTo(Kind.ONLY_DESTINATION);
         assertThat(only().destination()).isEqualTo("1 partition");
         assertThat(only().note())
-                .contains("was deleted on the source, or the mirror's principal lacks DESCRIBE on the topic");
+                .contains(
+                        "was deleted on the source, or is hidden",
+                        "if it exists, grant READ and DESCRIBE_CONFIGS on topic eu.");
         unavailable.put("a", "its partitions have no epoch");
         assertThat(only().note()).isEqualTo("cannot be used on the source: its partitions have no epoch");
         desiredStates.put("a", Desired.STOPPED);
