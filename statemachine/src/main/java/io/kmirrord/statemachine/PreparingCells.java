@@ -20,6 +20,24 @@ record PreparingCells(Preparing state, Now now) implements AligningCells {
         return Entry.preparing(state.core(), now, reason);
     }
 
+    /**
+     * The leadership that a raise creates does not record PREPARING again. A successor would start from the stored state in the same
+     * way, and the state is persisted before the log changes.
+     */
+    @Override
+    public Step leadershipGained(Event.LeadershipGained event) {
+        Step step = Leadership.gained(state, event, now);
+        return state.job() instanceof PreparingJob.RaisingEpoch
+                        && step.outcome() == Step.Outcome.MOVE
+                        && step.next() instanceof Preparing next
+                        && next.core().generation() == state.core().generation()
+                ? Step.move(
+                        next,
+                        step.reason(),
+                        new Effect.ReadSourcePosition(next.core().effectId()))
+                : step;
+    }
+
     @Override
     public Step positionRead(Event.PositionRead event) {
         if (!(state.job() instanceof PreparingJob.CheckingSource)) {

@@ -108,6 +108,39 @@ final class PreparingTest {
         assertThat(walk.last().effects()).containsExactly(new Effect.RaiseEpoch(walk.id(), E + 10));
     }
 
+    @Test
+    void onlyTheLeadershipThatARaiseCreatesContinuesWithoutAWrite() {
+        Walk raised = raising().lead(E + 10, START);
+        assertThat(raised.last().effects()).containsExactly(new Effect.ReadSourcePosition(raised.id()));
+
+        assertThat(raised.lead(E + 11, START).last().effects())
+                .as("an election during another job")
+                .hasAtLeastOneElementOfType(Effect.PersistState.class);
+        assertThat(raising()
+                        .fail(FailureCode.BRIDGE_UNAVAILABLE)
+                        .lead(E + 10, START)
+                        .recorded()
+                        .id()
+                        .leaderEpoch())
+                .as("after a failed raise")
+                .isEqualTo(E + 10);
+        assertThat(raising()
+                        .lead(E + 10, new DesiredState(1, 1, Desired.STOPPED, false, false))
+                        .state())
+                .isInstanceOf(PartitionState.Stopping.class);
+    }
+
+    private static Walk raising() {
+        Walk walk = new Walk()
+                .lead(3, START)
+                .position(new SourcePosition.Absent(), E)
+                .fenced()
+                .described(Walk.EMPTY)
+                .tail(Tail.EQUAL);
+        assertThat(walk.last().effects()).containsExactly(new Effect.RaiseEpoch(walk.id(), E + 10));
+        return walk;
+    }
+
     /** Partitions that did not exist when the operator chose the start offsets are replicated in full. */
     @ParameterizedTest
     @CsvSource({"3, 50, 50", "3, 5, 10", "3, 900, 80", "4, 50, 10"})
