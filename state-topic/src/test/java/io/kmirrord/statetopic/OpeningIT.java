@@ -75,6 +75,19 @@ final class OpeningIT {
     }
 
     @Test
+    void aDaemonWaitsBrieflyForTheFormatRecordOfANewTopic(@TempDir Path memory) {
+        StateTopicConfig config = SHARED.config("new");
+        SHARED.create(config.stateTopic(), 50, 3, COMPACT);
+        refused(config.withMemory(memory), false, Reason.NOT_FOUND, "new-state is empty");
+
+        var daemon = StateClients.open(config.withMemory(memory), false);
+        try (StateTopic created = get(StateClients.open(config, true));
+                StateTopic opened = get(daemon)) {
+            assertThat(opened.topicId()).isEqualTo(created.topicId());
+        }
+    }
+
+    @Test
     void aTopicCreatedByAnotherProgramIsRejected() {
         StateTopicConfig few = SHARED.config("few");
         SHARED.create(few.stateTopic(), 12, 3, COMPACT);

@@ -43,6 +43,7 @@ public final class Opening {
     private static final Logger LOG = LoggerFactory.getLogger(Opening.class);
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration AGAIN = Duration.ofSeconds(1);
+    private static final Duration INITIALIZATION = Duration.ofSeconds(5);
     private static final long PATIENCE_MS = 30_000;
 
     private final StateTopicConfig config;
@@ -187,6 +188,14 @@ public final class Opening {
             untouched = offsets(monitor, partitions, OffsetSpec.latest()).values().stream()
                     .allMatch(end -> end == 0);
             readAll(client, thread);
+        }
+        if (untouched && !create && use == Use.LASTING && config.isOfDaemon()) {
+            // The command that has created the topic is about to write the format record, and then waits for the
+            // daemons.
+            Deadline initialized = Deadline.in(INITIALIZATION);
+            while (intake.read() == 0 && !initialized.passed()) {
+                thread.turn();
+            }
         }
         FormatCheck.Verdict verdict = FormatCheck.judge(magic(intake), intake.holdsRecords(), untouched, create);
         if (verdict == FormatCheck.Verdict.NEW) {
