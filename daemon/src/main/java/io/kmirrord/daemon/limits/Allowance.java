@@ -5,7 +5,8 @@ package io.kmirrord.daemon.limits;
  * The throughput that one partition may use without yielding to the local broker's producers: {@link #FACTOR} times the average rate at which it has
  * been written on the source since it fell far behind. The lag of a steadily written partition therefore shrinks at least as fast as it
  * grew during an outage, while old data of an idle partition has only the allowance that its {@link Retention} needs. Each partition has its own, because a shared one would be
- * spent on the old data of other partitions.
+ * spent on the old data of other partitions. The rate is derived from offsets, so an offset gap that the source gets during a catch-up
+ * overstates it. The partition then yields less until it has caught up, which endangers no record.
  *
  * <p>Thread-safe. Times are monotonic nanoseconds, of the clock of {@link FetchPace}.
  */

@@ -35,6 +35,18 @@ final class AllowanceTest {
     }
 
     @Test
+    void anOffsetGapCountsOnlyUntilThePartitionHasCaughtUp() {
+        long gap = 2_000_000_000;
+        sourceAt(0, 1_000, true);
+        sourceAt(10, gap, true);
+        assertThat(allowance.pay(1 << 20, START + 10 * SECOND)).isTrue();
+
+        sourceAt(11, gap + 100, false);
+        sourceAt(12, gap + 200, false);
+        assertThat(allowance.bytesPerSecond()).isEqualTo(2 * 10 * 100);
+    }
+
+    @Test
     void aFetchIsPaidOnlyFromSavingsAndUnusedBytesAreRefunded() {
         sourceAt(0, 0, true);
         sourceAt(1, 50, true);
