@@ -15,8 +15,8 @@ final class CatchUpThrottle {
     static final int QUIET_SECONDS = 5;
 
     static final long LEAST_BYTES = 4_000_000;
-    /** The lowest limit, as a share of the unthrottled rate. Above half of that rate, latency rises steeply. */
-    static final double LEAST_SHARE = 0.45;
+    /** The lowest limit, as a share of the unthrottled rate. Latency rises steeply from about there. */
+    static final double LEAST_SHARE = 0.43;
 
     /** The metric has whole milliseconds. */
     private static final double ROUNDING_MS = 0.5;

@@ -24,6 +24,8 @@ final class CatchUp implements Benchmark {
     private static final String DURING = "p99 during, ms";
     private static final String RECORDS = "records during";
     private static final String SPEED = "catch-up, MB/s";
+    private static final double TARGET_SHARE = 0.4;
+    private static final Duration START = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofSeconds(17);
 
     /** Each write to three replicas wakes all brokers, so the higher rate would leave the catch-up little CPU time. */
@@ -37,8 +39,8 @@ final class CatchUp implements Benchmark {
             return "`" + SETTING + yields + "`" + (replicas == 1 ? "" : ", " + text);
         }
 
-        String halfRow() {
-            return "a fixed limit of half the rate, " + text;
+        String fixedRow() {
+            return "a fixed limit of " + TARGET_SHARE + " × the rate, " + text;
         }
     }
 
@@ -58,7 +60,7 @@ final class CatchUp implements Benchmark {
         for (Shape shape : SHAPES) {
             double[] ratios = samples.transposed().ratios(SPEED, true, shape.row(true), shape.row(false));
             rates.put(shape.text(), "throughput with yielding ÷ without", Samples.spread(ratios, 2))
-                    .put(shape.text(), "target", "≥ 0.4");
+                    .put(shape.text(), "target", "≥ " + TARGET_SHARE);
         }
         return samples.table("setting")
                         .value(BEFORE, 1)
@@ -96,7 +98,8 @@ final class CatchUp implements Benchmark {
                 double unlimited = trial.measure(shape.row(false), false, 0, current);
                 trial.measure(shape.row(true), true, 0, current);
                 // Shows the latency that any rule must accept for the target rate.
-                trial.measure(shape.halfRow(), false, (long) (unlimited * 1e6 / 2 / shape.replicas()), current);
+                trial.measure(
+                        shape.fixedRow(), false, (long) (unlimited * 1e6 * TARGET_SHARE / shape.replicas()), current);
             });
         }
     }
@@ -142,6 +145,8 @@ final class CatchUp implements Benchmark {
             try {
                 mirror.start(topic);
                 Topics.await("the catch-up starts", () -> mirror.copied(topic) > 0);
+                // The other partitions' state transactions and metadata writes do not depend on the rate.
+                Poll.until(run.scaled(START), () -> mirror.copied(topic) >= 0.25);
                 Speed.Sample first = Speed.Sample.of(mirror, topic);
                 producer.acknowledged().take();
                 Poll.until(LONGEST, () -> mirror.copied(topic) >= 1);
