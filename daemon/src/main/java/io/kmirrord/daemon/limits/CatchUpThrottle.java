@@ -23,9 +23,12 @@ final class CatchUpThrottle {
     /** The request latency at which the limit stays unchanged, as a multiple of the baseline. */
     private static final double ACCEPTED = 1.15;
 
+    /** Damps the changes once a catch-up has its share. One second has too few requests to show what a higher rate does to their p99. */
+    private static final double GAIN = 0.25;
+
     private static final double FASTEST_GROWTH = 1.25;
     private static final double FASTEST_FALL = 0.5;
-    /** Applies from the start of a catch-up until requests first take longer. */
+    /** Applies from the start of a catch-up until requests first take longer, unless it starts at its share of a measured rate. */
     private static final double INITIAL_GROWTH = 2;
     /** Weight of the newest second. */
     private static final double NEWEST = 0.4;
@@ -93,10 +96,10 @@ final class CatchUpThrottle {
         }
         latestMs *= Math.pow(ms / latestMs, NEWEST);
         if (speed <= 0) {
-            starting = true;
+            starting = !unthrottled.isMeasured();
             return 0;
         }
-        double change = usualMs * ACCEPTED / latestMs;
+        double change = Math.pow(usualMs * ACCEPTED / latestMs, unthrottled.isMeasured() ? GAIN : 1);
         starting &= change >= 1;
         double growth = starting ? INITIAL_GROWTH : Math.max(FASTEST_FALL, Math.min(FASTEST_GROWTH, change));
         return Math.min(limit, 2 * speed) * growth;

@@ -39,10 +39,10 @@ final class UnthrottledRate {
             measuring = false;
             heldSeconds = 0;
             // An old rate would let the next catch-up start faster than the machine may allow by then.
-            bytesPerSecond = ageSeconds < VALID_SECONDS ? bytesPerSecond : 0;
+            bytesPerSecond = isMeasured() ? bytesPerSecond : 0;
         } else if (measuring) {
             measure(speed + paid);
-        } else if (ageSeconds >= VALID_SECONDS) {
+        } else if (!isMeasured()) {
             // Until the measurement, what a catch-up has reached is the best estimate.
             bytesPerSecond = Math.max(bytesPerSecond * DECAY, speed + paid);
             measuring = limit > 0 && speed >= NEAR_THE_LIMIT * limit && ++heldSeconds >= HELD_SECONDS;
@@ -64,6 +64,11 @@ final class UnthrottledRate {
     /** Returns whether the next second must have no limit. */
     boolean isMeasuring() {
         return measuring;
+    }
+
+    /** Returns whether the last measurement is still valid. */
+    boolean isMeasured() {
+        return ageSeconds < VALID_SECONDS;
     }
 
     /** Returns the last result or estimate; 0 if there is none. */

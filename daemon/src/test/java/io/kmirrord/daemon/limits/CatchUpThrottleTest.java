@@ -201,6 +201,18 @@ final class CatchUpThrottleTest {
     }
 
     @Test
+    void aCatchUpThatStartsAtItsShareDoesNotOvershoot() {
+        harmful = 0.4 * possible;
+        run(60);
+        possible = 0;
+        run(20);
+        possible = 200 * MB;
+        for (int second = 0; second < 60; second++) {
+            assertThat(run(1)).isBetween(0.4 * possible, 0.55 * possible);
+        }
+    }
+
+    @Test
     void theNextCatchUpStartsSlowly() {
         double fetches = possible;
         possible = 0;
