@@ -65,13 +65,13 @@ final class MoveSite {
         return new StockMoves(run, east, eastTopics, wide);
     }
 
-    /** Times the first failback to east, with the release's own {@code mirrorctl}. Leaves west active. */
-    double firstFailback() {
+    /** Observes the first failback to east, with the release's own {@code mirrorctl}. Leaves west active. */
+    Observed firstFailback() {
         eastTopics.spread(topic, wide.partitions().size(), REPLICAS);
         fill();
         installed.accept(west, "create east --source east --set replication.factor=1");
         installed.accept(west, "start east --topics " + topic);
-        return loseTailAndFailBack(installed).seconds();
+        return loseTailAndFailBack(installed);
     }
 
     private void fill() {

@@ -52,7 +52,7 @@ final class MoveTime implements Benchmark {
                         .ratio("ratio", MIRROR, EARLIER)
                         .target(row -> "≤ 0.65")
                 + "\n"
-                + repeated.map(sample -> sample.named("during a " + sample.row(), sample.quantity()))
+                + samples.map(sample -> sample.named("during a " + sample.row(), sample.quantity()))
                         .table("other topics")
                         .value(SLOWEST, 0)
                         .value(STOCK_SLOWEST, 0)
@@ -66,7 +66,13 @@ final class MoveTime implements Benchmark {
         List<String> cases = run.selected(List.of("loopback", "50 ms", Baseline.VERSION), name -> name);
         run.attemptWithCleanup("this build", cleanup -> {
             MoveSite site = start(run, cleanup, Release.present());
-            run.record(FIRST, MIRROR, 0, false, site.firstFailback());
+            MoveSite.Observed first = site.firstFailback();
+            run.record(
+                    FIRST,
+                    Map.of(MIRROR, first.seconds(), SLOWEST, first.slowestWriteMs(), SHRINKS, (double)
+                            first.isrShrinks()),
+                    0,
+                    false);
             // The first round of failovers and elections finds their code cold.
             for (int round = 0; round <= run.rounds(3) && run.hasTime(); round++) {
                 for (String link : cases) {
@@ -84,7 +90,9 @@ final class MoveTime implements Benchmark {
                             EARLIER,
                             0,
                             false,
-                            start(run, cleanup, Baseline.release()).firstFailback()));
+                            start(run, cleanup, Baseline.release())
+                                    .firstFailback()
+                                    .seconds()));
         }
     }
 
@@ -106,6 +114,9 @@ final class MoveTime implements Benchmark {
         MoveSite.Observed failback = site.failback();
         run.record(FAILOVER + ", " + link, values(failover, election.seconds(), election), round, round > 0);
         run.record(FAILBACK + ", " + link, values(failback, truncation, election), round, round > 0);
+        if (round == 0) {
+            run.record(FIRST, STOCK_SLOWEST, 0, false, election.slowestWriteMs());
+        }
     }
 
     private static Map<String, Double> values(MoveSite.Observed move, double stockSeconds, MoveSite.Observed election) {
