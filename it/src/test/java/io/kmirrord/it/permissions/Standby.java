@@ -58,7 +58,7 @@ final class Standby {
                 Standby::new);
         clusters.manage(standby.admin);
         String others = Precaution.ofCoordinator().stream()
-                .filter(item -> item != Precaution.TOPICS)
+                .filter(item -> item.isDismissible() && item != Precaution.TOPICS)
                 .map(Precaution::word)
                 .collect(Collectors.joining(","));
         standby.succeeds(
