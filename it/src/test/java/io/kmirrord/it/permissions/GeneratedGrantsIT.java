@@ -283,7 +283,7 @@ final class GeneratedGrantsIT {
 
     @Test
     @Order(6)
-    void theGrantsInARejectedStartAndAFailedPartitionWorkAsPrinted() throws Exception {
+    void theGrantsOfARejectedStartAFailedPartitionAndAVerificationWorkAsPrinted() throws Exception {
         String topic = "payments";
         change(east, true, SiteAcls.bindings(DAEMONS, List.of(Permission.onTopic(Role.DAEMON, topic))));
         change(east, true, SiteAcls.bindings(OPERATOR, List.of(Permission.onTopic(Role.OPERATOR, topic))));
@@ -316,5 +316,12 @@ final class GeneratedGrantsIT {
                             .offset()
                     == 20);
         }
+
+        change(east, false, SiteAcls.bindings(DAEMONS, List.of(Permission.READ_TOPICS.on(topic))));
+        String verify = "east verify payments -o json";
+        Console denied = as(OPERATOR, verify);
+        assertThat(denied.exitCode()).as(denied.toString()).isNotEqualTo(ExitCode.OK);
+        PrintedAdvice.grant(east.cluster(), String.join("\n", denied.json().findValuesAsText("reason")));
+        soon().until(() -> as(OPERATOR, verify).exitCode() == ExitCode.OK);
     }
 }

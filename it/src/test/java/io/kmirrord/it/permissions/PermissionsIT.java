@@ -125,7 +125,8 @@ class PermissionsIT {
         return mirror.mirrors().states(mirror.mirror(), name).values().stream()
                 .anyMatch(state -> state.failure() != null
                         && state.state() == StateName.FAILED
-                        && state.failure().code() == FailureCode.valueOf(right.reported));
+                        && state.failure().code() == FailureCode.valueOf(right.reported)
+                        && state.failure().detail().contains("--add --allow-principal " + Right.ANONYMOUS));
     }
 
     private static String afterARound() {

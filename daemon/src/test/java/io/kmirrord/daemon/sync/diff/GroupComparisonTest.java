@@ -100,6 +100,14 @@ final class GroupComparisonTest {
     }
 
     @Test
+    void hiddenGroupsAreGrantedOnTheResourcesThatTheListingTests() {
+        assertThat(GroupList.remedy(List.of("shop", "app-.*", "a|b")))
+                .contains(
+                        "--operation Describe --group shop --group '*'`",
+                        "--resource-pattern-type prefixed --group app-`");
+    }
+
+    @Test
     void groupsThatOneSideCouldNotDescribeAreNamedAndNotCompared() {
         GroupReading theirs = new GroupReading(
                 new GroupList(Map.of("g", GroupList.Kind.EMPTY, "h", GroupList.Kind.EMPTY), List.of(), List.of()),
