@@ -5,8 +5,8 @@ import java.util.Optional;
 
 /**
  * The part of a log that began with the previous stop, and that a new start has replaced with the source's records, as at the end of a
- * drill. Groups that the stop moved must return. A salvage does not always show that: it is announced later, can be pruned, and lacks a
- * mark that had expired. Immutable.
+ * drill. Groups that the stop moved must return. A salvage does not always show that, because it lacks a mark that had
+ * expired. Immutable.
  *
  * @param lmo of that stop
  * @param end the highest offset that the log had reached; {@link Long#MAX_VALUE} if unknown

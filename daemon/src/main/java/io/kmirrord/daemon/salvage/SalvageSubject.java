@@ -24,13 +24,26 @@ public record SalvageSubject(
         long fromOffset,
         SalvageOrigin origin) {
 
+    /** Returns the id of the first salvage under an effect. */
+    public static String id(String topic, int partition, EffectId effect) {
+        return folder(topic, partition) + "/" + name(effect);
+    }
+
     /** Name of the folder of the partition, below that of the mirror. */
     String folder() {
-        return topic + "-" + partition.partition();
+        return folder(topic, partition.partition());
+    }
+
+    private static String folder(String topic, int partition) {
+        return topic + "-" + partition;
     }
 
     /** The file name without its extension; another attempt under the same effect has the same name. */
     String name() {
+        return name(effect);
+    }
+
+    private static String name(EffectId effect) {
         return effect.generation() + "-" + effect.leaderEpoch() + "-" + effect.step();
     }
 }

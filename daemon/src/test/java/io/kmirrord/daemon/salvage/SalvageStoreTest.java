@@ -112,7 +112,9 @@ final class SalvageStoreTest {
         SalvageStore store = store(4);
         SalvageManifest made = save(store, 7);
         assertThat(made.key().mirror()).isEqualTo("west");
-        assertThat(made.key().salvageId()).isEqualTo("orders-3/17-12-7");
+        assertThat(made.key().salvageId())
+                .isEqualTo("orders-3/17-12-7")
+                .isEqualTo(SalvageSubject.id("orders", 3, new EffectId(17, 12, 7)));
         Path file = Path.of(made.value().path());
         assertThat(file).isEqualTo(base.resolve("salvage/west/orders-3/17-12-7.log"));
         assertThat(file).hasContent("first second");

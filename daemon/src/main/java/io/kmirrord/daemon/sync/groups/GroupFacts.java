@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
+import io.kmirrord.daemon.salvage.SalvageSubject;
 import io.kmirrord.daemon.sync.PartitionMaps;
 import io.kmirrord.daemon.sync.PresentStates;
 import io.kmirrord.daemon.sync.RemovalDelay;
 import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Pair;
+import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.DiscardedStop;
+import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.settings.GroupSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -146,9 +150,10 @@ record GroupFacts(
                     outdated.add(key.key());
                 }
             });
-            Map<TopicPartition, List<Cut>> cuts = cuts(view, mirror, generations, synced);
+            Map<TopicPartition, Recorded> recorded = PresentStates.recorded(view, mirror, desiredStates);
+            Map<TopicPartition, List<Cut>> cuts = cuts(view, mirror, generations, recorded, synced);
             Map<TopicPartition, StateName> states = new HashMap<>();
-            PresentStates.recorded(view, mirror, desiredStates).forEach((partition, state) -> {
+            recorded.forEach((partition, state) -> {
                 states.put(partition, state.state());
                 // The partition's first round follows it.
                 DiscardedStop.of(state.memory())
@@ -192,19 +197,35 @@ record GroupFacts(
         return owed;
     }
 
+    /**
+     * A partition's state has a truncation before the log changes, but only the last few. The inventory has all of them, but lists a salvage
+     * seconds later, and only until it is pruned.
+     */
     private static Map<TopicPartition, List<Cut>> cuts(
-            StateView view, String mirror, Map<String, Long> generations, Map<String, RecordValue.GroupSync> synced) {
+            StateView view,
+            String mirror,
+            Map<String, Long> generations,
+            Map<TopicPartition, Recorded> states,
+            Map<String, RecordValue.GroupSync> synced) {
         Map<TopicPartition, List<Cut>> cuts = new HashMap<>();
-        Map<String, Set<String>> followedByTopic = new HashMap<>();
-        synced.forEach((topic, sync) -> followedByTopic.put(topic, new HashSet<>(sync.cutsFollowed())));
+        Set<String> known = new HashSet<>();
+        synced.values().forEach(sync -> known.addAll(sync.cutsFollowed()));
+        BiConsumer<TopicPartition, Cut> add = (partition, cut) -> {
+            if (known.add(cut.salvageId())) {
+                cuts.computeIfAbsent(partition, name -> new ArrayList<>()).add(cut);
+            }
+        };
         view.salvages().forEach((key, salvage) -> {
-            Set<String> followed = followedByTopic.getOrDefault(salvage.topic(), Set.of());
-            if (key.mirror().equals(mirror)
-                    && generations.getOrDefault(salvage.topic(), -1L) == salvage.generation()
-                    && !followed.contains(key.salvageId())) {
-                cuts.computeIfAbsent(
-                                new TopicPartition(salvage.topic(), salvage.partition()), name -> new ArrayList<>())
-                        .add(new Cut(key.salvageId(), salvage.fromOffset(), salvage.endOffset()));
+            if (key.mirror().equals(mirror) && generations.getOrDefault(salvage.topic(), -1L) == salvage.generation()) {
+                add.accept(
+                        new TopicPartition(salvage.topic(), salvage.partition()),
+                        new Cut(key.salvageId(), salvage.fromOffset(), salvage.endOffset()));
+            }
+        });
+        states.forEach((partition, state) -> {
+            for (Cuts.Cut cut : state.memory().cuts().newest()) {
+                String id = SalvageSubject.id(partition.topic(), partition.partition(), cut.id());
+                add.accept(partition, new Cut(id, cut.from(), cut.end()));
             }
         });
         return cuts;

@@ -7,6 +7,7 @@ import io.kmirrord.daemon.fake.FakeGroups;
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.daemon.fake.RecordedStates;
 import io.kmirrord.daemon.sync.MirrorState;
+import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Memory;
@@ -102,6 +103,17 @@ final class GroupsFixture {
                         "/salvage",
                         0,
                         SalvageOrigin.NONE));
+    }
+
+    /** Records a state of generation 7 after a truncation from 100, whose salvage {@link #cut} lists. */
+    void truncated(TopicPartition partition, StateName state, int to) {
+        Cuts.Cut cut = new Cuts.Cut(new EffectId(7, 5, to), SalvageReason.PREPARING, to, 100, 4, 100);
+        Memory memory = Memory.beginning(null).withCuts(new Cuts(1, 4, 100, List.of(cut)));
+        EffectId id = new EffectId(7, 6, state == StateName.MIRRORING ? 1 : 2);
+        topic.put(
+                new RecordKey.MirrorPartitionState(MIRROR, A, partition.partition(), 7, 6),
+                new RecordValue.MirrorPartitionState(
+                        "a", new Recorded(id, state, "", state, memory, -1, null, -1, -1, null, 0, -1, 0)));
     }
 
     /** Returns a group sync. */

@@ -5,6 +5,7 @@ import static io.kmirrord.daemon.sync.groups.GroupsFixture.A0;
 import static io.kmirrord.daemon.sync.groups.GroupsFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.statemachine.StateName;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +51,19 @@ class ProgressAfterTruncationTest {
         assertThat(site.here.committed("synced", A0)).isEqualTo(at(90, -1));
         assertThat(site.here.committed("local", A0)).isEqualTo(at(90, -1));
         assertThat(site.here.committed("behind-the-mark", A0)).isEqualTo(at(30, -1));
+    }
+
+    @Test
+    void aTruncationIsFollowedBeforeItsSalvageIsListedAndNotAgainAfterwards() {
+        commit(40, GroupList.Kind.EMPTY, "local");
+        site.truncated(A0, StateName.MIRRORING, 30);
+        round();
+        assertThat(site.here.committed("local", A0)).isEqualTo(at(30, -1));
+
+        commit(90, GroupList.Kind.EMPTY, "local");
+        site.cut(A0, 7, 30);
+        round();
+        assertThat(site.here.committed("local", A0)).isEqualTo(at(90, -1));
     }
 
     @Test

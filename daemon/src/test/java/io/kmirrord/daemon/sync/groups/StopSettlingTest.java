@@ -104,6 +104,15 @@ final class StopSettlingTest {
     }
 
     @Test
+    @DisplayName("I5: a truncation counts although its salvage is not listed yet, or was pruned")
+    void i5ATruncationIsReadFromThePartitionsState() {
+        site.here.commit("idle", A1, at(30, 3));
+        site.truncated(A1, StateName.STOPPING, 20);
+        done(settling(Duration.ofSeconds(10)).settle(MIRROR, A1));
+        assertThat(site.here.committed("idle", A1)).isEqualTo(at(20, -1));
+    }
+
+    @Test
     @DisplayName("I5: offsets below the destination's log start offset are raised too")
     void i5OffsetsBelowTheLogAreRaised() {
         site.here.commit("g", A0, at(5, 3));
