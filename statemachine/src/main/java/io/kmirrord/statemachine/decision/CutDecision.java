@@ -76,7 +76,8 @@ public sealed interface CutDecision {
     }
 
     /**
-     * Returns why a truncation needs confirmation, null if it needs none.
+     * Returns why a truncation needs confirmation, null if it needs none. Offsets that compaction has left unused count as records. That can
+     * only require a confirmation too many, whereas it would weaken a rule that compares two ranges, such as {@link FollowedStart}.
      *
      * @param bytes size of the removed records
      * @param ownRecords control records and offset gaps of stops among them, which do not count
@@ -89,7 +90,7 @@ public sealed interface CutDecision {
         }
         return new Failure(
                 CUT_OVER_LIMIT,
-                "truncating to offset " + cut.offset() + " removes " + records
+                "truncating to offset " + cut.offset() + " removes up to " + records
                         + (records == 1 ? " record, " : " records, ") + bytes + " bytes; limits: " + limits.maxRecords()
                         + " records, " + limits.maxBytes() + " bytes");
     }

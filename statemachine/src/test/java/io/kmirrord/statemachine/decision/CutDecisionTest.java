@@ -85,9 +85,24 @@ final class CutDecisionTest {
         assertThat(CutDecision.overLimit(log, new PlannedCut(59, false, 3, -1), 1, 0, limits, NONE))
                 .isEqualTo(new Failure(
                         FailureCode.CUT_OVER_LIMIT,
-                        "truncating to offset 59 removes 21 records, 1 bytes; limits: 20 records, 1000 bytes"));
+                        "truncating to offset 59 removes up to 21 records, 1 bytes; limits: 20 records, 1000 bytes"));
         assertThat(CutDecision.overLimit(log, cut, 1_001, 0, limits, new Consent(false, true, false)))
                 .isNull();
+    }
+
+    @Test
+    void theOffsetGapOfAStopDoesNotCountButOtherUnusedOffsetsDo() {
+        long gap = 2_000_000_000;
+        LocalLog wide = new LocalLog(10, 70 + gap, 70 + gap, log.epochs(), false, false, List.of());
+        PlannedCut cut = new PlannedCut(60, false, 3, -1);
+        CutLimits limits = new CutLimits(20, 1_000);
+
+        assertThat(CutDecision.overLimit(wide, cut, 500, gap, limits, NONE)).isNull();
+        assertThat(CutDecision.overLimit(wide, cut, 500, 0, limits, NONE))
+                .isEqualTo(
+                        new Failure(
+                                FailureCode.CUT_OVER_LIMIT,
+                                "truncating to offset 60 removes up to 2000000010 records, 500 bytes; limits: 20 records, 1000 bytes"));
     }
 
     @Test
