@@ -9,6 +9,7 @@ import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.fake.Surveys;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.plan.Patterns;
+import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.StateName;
@@ -54,6 +55,9 @@ final class Scene {
     final List<ObstacleLines.Line> obstacles = new ArrayList<>();
     /** Reasons for which it fails once the source is closed. */
     final List<ObstacleLines.Line> lateObstacles = new ArrayList<>();
+
+    /** The truncations that a start records in the first partition, by topic. */
+    final Map<String, Cuts> cuts = new TreeMap<>();
 
     private final Map<String, List<Skipped>> reports = new TreeMap<>();
     private final Map<String, SourceSurvey.Topic> surveyed = new TreeMap<>();
@@ -282,6 +286,7 @@ final class Scene {
                     cluster,
                     new RecordKey.MirrorTopic(key.mirror(), topic, start.generation(), 0, key.requestId()),
                     Desired.MIRRORING)));
+            cuts.forEach((topic, made) -> records.add(Samples.cut(key.mirror(), topic, 0, start.generation(), made)));
             outcome = done(
                     topics.size() + " topics starting in generation " + start.generation(),
                     Map.of("generation", Long.toString(start.generation()), "topics", String.join(",", topics)));

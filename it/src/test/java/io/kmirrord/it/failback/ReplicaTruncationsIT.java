@@ -117,6 +117,9 @@ final class ReplicaTruncationsIT {
 
         assertThat(sites.run(ExitCode.OK, "east plan failback changelog")).doesNotContain("scratch", "not checked");
         String reverse = failBack(ExitCode.OK, log, 101);
+        // A repeated command finds the truncation in the partition's state.
+        assertThat(sites.run(ExitCode.OK, "east failback changelog --yes"))
+                .contains("Compacted topics were truncated. Run `mirrorctl --cluster west verify " + reverse + "`");
         awaitEnd(sites.west(), log, 453);
         long difference = LogBytes.batches(sites.east().cluster().node(1), log).stream()
                 .filter(batch -> batch.header().baseOffset() >= 403)

@@ -16,11 +16,16 @@ import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.ClusterReport;
 import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.cli.report.Report;
+import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.assessment.Move;
+import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.statemachine.view.StateView;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -82,10 +87,45 @@ public record FailbackRun(
                 plan.divergence().written(),
                 confirmConsumers,
                 overwriteLocal,
-                report -> plan.review(report).withFindings(findings).withFindings(ofReverseMirror(returned, report)));
+                report -> plan.review(report)
+                        .with(verification(returned, plan, report), Map.of())
+                        .withFindings(findings)
+                        .withFindings(ofReverseMirror(returned, report)));
 
         return new RpoReversal(call, pair, plan.direction(), plan.reverse().name(), change.timeout())
                 .after(started, plan.selection());
+    }
+
+    /** A broker that died during a cleaning round has not recorded it, so a truncation can lose older keys unnoticed. */
+    private static List<String> verification(Destination returned, FailbackPlan plan, ChangeReport started) {
+        Set<String> truncated = truncated(returned, started);
+        Map<String, Map<String, String>> configs = returned.configs(truncated);
+        boolean compacted = configs.values().stream()
+                .anyMatch(config -> config.getOrDefault("cleanup.policy", "").contains("compact"));
+        if (!compacted && configs.keySet().containsAll(truncated)) {
+            return List.of();
+        }
+        return List.of("%s were truncated. Run `mirrorctl --cluster %s verify %s%s` before the switchover."
+                .formatted(
+                        compacted ? "Compacted topics" : "Topics that may be compacted",
+                        plan.direction().returned().name(),
+                        started.mirror(),
+                        Commands.topics(plan.selection())));
+    }
+
+    /** The states also show the truncations of an interrupted run. A log that is replicated from scratch keeps nothing to verify. */
+    private static Set<String> truncated(Destination returned, ChangeReport started) {
+        MirrorSnapshot facts = returned.read(view -> MirrorSnapshot.of(view, started.mirror()));
+        return started.partitions().stream()
+                .map(PartitionResult::topic)
+                .distinct()
+                .flatMap(name -> Stream.ofNullable(facts.topics().get(name)))
+                .filter(topic -> facts.statesOf(topic.topicId()).values().stream()
+                        .filter(state -> state.id().generation() == topic.generation())
+                        .flatMap(state -> state.memory().cuts().newest().stream())
+                        .anyMatch(cut -> cut.reason() != SalvageReason.FULL_COPY))
+                .map(StateView.DesiredTopic::topic)
+                .collect(Collectors.toSet());
     }
 
     private List<MoveFinding> ofReverseMirror(Destination returned, ChangeReport started) {
