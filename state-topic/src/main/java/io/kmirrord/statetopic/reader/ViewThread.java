@@ -112,9 +112,14 @@ final class ViewThread {
         } else {
             // Also before the poll, which would otherwise delay both the request and its response by its whole timeout.
             askForEnds();
+            boolean awaited = !barriers.open().isEmpty();
             barriers.check(reader.read(), nowMs());
-            read();
-            barriers.check(reader.read(), nowMs());
+            // While the topic is being opened, this thread waits for the barrier itself, and an idle poll would delay
+            // it.
+            if (!awaited || !barriers.open().isEmpty()) {
+                read();
+                barriers.check(reader.read(), nowMs());
+            }
         }
         if (!checking && nowMs() >= nextCheckMs && health.state() != Health.State.LOST) {
             check();
