@@ -21,6 +21,7 @@ enum Life {
             List.of(
                     around("PREPARING/Describing", "DescribeLog"),
                     around("PREPARING/RaisingEpoch", "PersistState", "RaiseEpoch"),
+                    around("PREPARING/CheckingSource", "ReadSourcePosition"),
                     around("PREPARING/Asking", "AskSourceEpoch"),
                     around("PREPARING/Confirming", "CompareTail"),
                     around("PREPARING/Measuring", "MeasureCut"),
