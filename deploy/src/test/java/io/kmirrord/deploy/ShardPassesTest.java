@@ -26,6 +26,7 @@ final class ShardPassesTest {
             printf '<testsuite name="A" time="1">\\n<testcase classname="A" name="a">\\n%s\\n' "${RESULT:-}" \\
                 >it/target/failsafe-reports/TEST-A.xml
             echo "$*" | sed -n 's/.*-Dtest.groups=\\([a-z]*\\).*/\\1/p' >>it/target/shards
+            echo "$*" | sed -n 's/.*-Dit.test=\\([^ ]*\\).*/\\1/p' >>it/target/classes
             case $* in *-Pprebuilt*) echo reused ;; *) echo built ;; esac >>it/target/builds
             echo "${KMIRRORD_TEST_TURN:-long}" >>it/target/turns
             eval "${DURING:-}"
@@ -125,50 +126,111 @@ final class ShardPassesTest {
         assertThat(Files.readAllLines(clone.resolve("it/target/builds"))).containsExactly("built", "built", "built");
     }
 
-    @Test
-    void aRoundOmitsAShardWithUnchangedInputsAndAReleaseDoesNot() throws IOException, InterruptedException {
+    @ParameterizedTest
+    @ValueSource(strings = {"--round", "--release"})
+    void aShardWithUnchangedInputsIsNotDue(String option) throws IOException, InterruptedException {
         run(List.of(), "three");
         write("cli/Other.java", "");
         commit();
 
-        assertThat(run(List.of(), "--round").output()).contains("Due: push one two\n");
-        assertThat(run(List.of(), "--release").output()).contains("Due: three\n");
-        assertThat(run(List.of(), "--release").output()).contains("No shard is due");
+        assertThat(run(List.of(), option).output()).contains("Due: push one two\n");
+        assertThat(run(List.of(), option).output()).contains("No shard is due");
+    }
+
+    @Test
+    void afterAFixAReleaseRepeatsOnlyTheClassesThatItNames() throws IOException, InterruptedException {
+        passEveryShard();
+        write("cli/Other.java", "");
+        commit("Fix\n\nRetest: OneIT, ThreeIT\nRetest: UnitTest");
+        List<String> whole = status("one");
+
+        assertThat(run(List.of("DURING=exit 1"), "--release").exitCode()).isOne();
+        assertThat(run(List.of(), "--release").output()).contains("Due: one/fixes three/fixes\n");
+        assertThat(Files.readAllLines(clone.resolve("it/target/classes")))
+                .containsExactly("OneIT", "ThreeIT", "OneIT", "ThreeIT");
+        assertThat(history("unproven")).isEmpty();
+        assertThat(status("one")).isEqualTo(whole);
+        assertThat(history("due")).containsExactlyInAnyOrder("push", "one", "two");
+
+        write("cli/Another.java", "");
+        commit("Fix\n\nRetest: OtherOneIT");
+        assertThat(history("retests", "one")).containsExactly("OtherOneIT");
+        run(List.of(), "one");
+        assertThat(history("unproven")).isEmpty();
+        assertThat(Files.readString(passes)).contains("three/fixes").doesNotContain("one/fixes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Feature", "Fix\n\nRetest:", "Fix\n\nRetest: OneIT OneTI", "Fix\n\nRetest: *IT"})
+    void aCommitThatNamesNoTestsOrAnUnknownOneInvalidatesWholeShards(String message)
+            throws IOException, InterruptedException {
+        passEveryShard();
+        write("cli/Other.java", "");
+        commit(message);
+        write("cli/Another.java", "");
+        commit("Fix\n\nRetest: OneIT");
+
+        assertThat(history("unproven")).containsExactlyInAnyOrder("push", "one", "two");
+    }
+
+    @Test
+    void aFixExcusesNeitherUncommittedChangesNorAPassOnAnotherBranch() throws IOException, InterruptedException {
+        passEveryShard();
+        write("cli/Other.java", "");
+        commit("Fix\n\nRetest: UnitTest");
+        assertThat(history("unproven")).isEmpty();
+
+        write("cli/Feature.java", "");
+        assertThat(history("unproven")).contains("one");
+
+        commit();
+        run(List.of(), "one");
+        git("rm", "cli/Feature.java");
+        write("cli/Another.java", "");
+        git("add", ".");
+        git("commit", "--amend", "-m", "Fix\n\nRetest: UnitTest");
+        assertThat(history("unproven")).containsExactly("one");
+    }
+
+    private void passEveryShard() throws IOException, InterruptedException {
+        write("one/OneIT.java", "@Tag(\"one\")\n");
+        write("one/OtherOneIT.java", "@Tag(\"one\")\n");
+        write("cli/UnitTest.java", "class UnitTest {}\n");
+        commit();
+        assertThat(run(List.of(), "--release").exitCode()).isZero();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"lab/Demo.java", "daemon/src/limits/Rate.java", "cli/pom.xml", "tests/Fixture.java"})
     void aChangedInputMakesAShardDueBeforeAndAfterItsCommit(String file) throws IOException, InterruptedException {
-        String history = clone.resolve(".ci/history").toString();
         run(List.of(), "three");
-        assertThat(Tool.output(history, "due")).doesNotContain("three");
+        assertThat(history("due")).doesNotContain("three");
 
         write(file, "");
-        assertThat(Tool.output(history, "due")).contains("three");
+        assertThat(history("due")).contains("three");
         commit();
-        assertThat(Tool.output(history, "due")).contains("three");
+        assertThat(history("due")).contains("three");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"due", "unproven"})
     void aPageInvalidatesOnlyTheShardsThatReadIt(String query) throws IOException, InterruptedException {
-        String history = clone.resolve(".ci/history").toString();
         write(".ci/inputs", "one docs/guide.md\nthree lab docs/guide.md\n");
         commit();
         run(List.of(), "--round");
         write("README.md", "");
         write("lab/README.md", "");
         commit();
-        assertThat(Tool.output(history, query)).isEmpty();
+        assertThat(history(query)).isEmpty();
 
         write("docs/guide.md", "");
-        assertThat(Tool.output(history, query).lines()).containsExactlyInAnyOrder("one", "three");
+        assertThat(history(query)).containsExactlyInAnyOrder("one", "three");
         commit();
-        assertThat(Tool.output(history, query).lines()).containsExactlyInAnyOrder("one", "three");
+        assertThat(history(query)).containsExactlyInAnyOrder("one", "three");
 
         run(List.of(), "one");
         write("cli/Other.java", "");
-        assertThat(Tool.output(history, query).lines()).contains("one");
+        assertThat(history(query)).contains("one");
     }
 
     @Test
@@ -237,6 +299,13 @@ final class ShardPassesTest {
         return Tool.run(command.toArray(String[]::new));
     }
 
+    private List<String> history(String... arguments) throws IOException, InterruptedException {
+        List<String> command =
+                new ArrayList<>(List.of(clone.resolve(".ci/history").toString()));
+        command.addAll(List.of(arguments));
+        return Tool.output(command.toArray(String[]::new)).lines().toList();
+    }
+
     private List<String> status(String shard) throws IOException, InterruptedException {
         Tool status = run(List.of(), "--status");
         assertThat(status.exitCode()).as(status.output()).isZero();
@@ -259,8 +328,12 @@ final class ShardPassesTest {
     }
 
     private void commit() throws IOException, InterruptedException {
+        commit("test");
+    }
+
+    private void commit(String message) throws IOException, InterruptedException {
         git("add", ".");
-        git("commit", "-m", "test");
+        git("commit", "-m", message);
     }
 
     private String head() throws IOException, InterruptedException {
