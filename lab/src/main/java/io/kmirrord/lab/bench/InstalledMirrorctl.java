@@ -143,8 +143,9 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
                 .redirectErrorStream(true)
                 .redirectOutput(home.resolve("output").toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        // The options with which bench/run starts this JVM would give every command a compiler that users do not have.
+        builder.environment().keySet().removeIf(name -> name.startsWith("MIRRORCTL_"));
         builder.environment().put("MIRRORCTL_BOOTSTRAP_SERVER", bootstrapServers);
-        builder.environment().remove("MIRRORCTL_COMMAND_CONFIG");
         builder.environment().putAll(environment);
         long startNanos = System.nanoTime();
         try {

@@ -83,17 +83,22 @@ final class MoveTime implements Benchmark {
             }
         });
         if (cases.contains(Baseline.VERSION)) {
-            run.attemptWithCleanup(
-                    Baseline.VERSION,
-                    cleanup -> run.record(
-                            FIRST,
-                            EARLIER,
-                            0,
-                            false,
-                            start(run, cleanup, Baseline.release())
-                                    .firstFailback()
-                                    .seconds()));
+            firstFailback(run, EARLIER, 0);
+            // Cold JVMs vary most, and each needs new clusters.
+            for (int round = 1; round < run.rounds(3) && run.hasTime(); round++) {
+                for (String contender : round % 2 == 1 ? List.of(EARLIER, MIRROR) : List.of(MIRROR, EARLIER)) {
+                    firstFailback(run, contender, round);
+                }
+            }
         }
+    }
+
+    private static void firstFailback(Run run, String contender, int round) {
+        boolean earlier = contender.equals(EARLIER);
+        run.attemptWithCleanup(earlier ? Baseline.VERSION : "this build", cleanup -> {
+            MoveSite site = start(run, cleanup, earlier ? Baseline.release() : Release.present());
+            run.record(FIRST, contender, round, false, site.firstFailback().seconds());
+        });
     }
 
     private static MoveSite start(Run run, Cleanup cleanup, Release release) {
