@@ -260,7 +260,8 @@ class BridgeClientTest {
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("no response to BEGIN");
             go.countDown();
-            new Sent(client, append(1, 0, ByteBuffer.allocate(10))).answer.get(10, TimeUnit.SECONDS);
+            // A wait has its own timeout. Any other request would have to be served within the 300 ms.
+            new Sent(client, ServerFixture.await(0, 20_000)).answer.get(10, TimeUnit.SECONDS);
             assertThat(fixture.server().counters().connectionsTotal.get()).isEqualTo(1);
         }
     }
