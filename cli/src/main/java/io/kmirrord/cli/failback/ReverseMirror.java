@@ -364,7 +364,7 @@ public record ReverseMirror(
         if (unnamed > 0) {
             notes.add("warning: the reverse mirror may replicate " + unnamed + " of the topics that "
                     + direction.active().name()
-                    + " already had as the standby, because their names are not recorded; exclude them by a pattern with `mirrorctl --cluster "
+                    + " already had as the standby, because their names are not recorded; after the move, exclude them by a pattern with `mirrorctl --cluster "
                     + direction.returned().name() + " config " + name + " --add-exclude PATTERN`");
         }
         noteLocal(direction, name, local, notes);
@@ -427,7 +427,7 @@ public record ReverseMirror(
         if (!topics.isEmpty()) {
             notes.add("the reverse mirror excludes these topics, which "
                     + direction.active().name() + " already had as the standby: " + Texts.some(topics)
-                    + "; to replicate one, run `mirrorctl --cluster "
+                    + "; to replicate one after the move, run `mirrorctl --cluster "
                     + direction.returned().name() + " config " + mirror + " --remove-exclude TOPIC`");
         }
     }

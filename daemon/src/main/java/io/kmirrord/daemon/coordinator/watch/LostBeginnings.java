@@ -14,6 +14,7 @@ import io.kmirrord.daemon.sync.groups.LogStarts;
 import io.kmirrord.daemon.sync.groups.RetainedRecords;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.SyncReason;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
@@ -115,11 +116,9 @@ public record LostBeginnings(MirrorCalls calls) implements PeriodicCheck.Work<Ma
     }
 
     private String text(TopicPartition partition, long first, long start) {
-        String topics = calls.mirror() + " --topics " + partition.topic();
         return "starts at offset " + start + " on the destination, but the source has records from offset " + first
                 + " that the destination's retention would keep: the destination lost them. To replicate the"
-                + " topic from scratch while the source is the active cluster: `mirrorctl stop " + topics
-                + "`; kafka-topics.sh --delete --topic " + partition.topic() + " on the destination; `mirrorctl start "
-                + topics + "`";
+                + " topic from scratch while the source is the active cluster, "
+                + Commands.fromScratch(calls.mirror(), partition.topic());
     }
 }

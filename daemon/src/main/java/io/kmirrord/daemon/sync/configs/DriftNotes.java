@@ -3,6 +3,7 @@ package io.kmirrord.daemon.sync.configs;
 
 import io.kmirrord.daemon.sync.configs.ExpectedConfigs.Harm;
 import io.kmirrord.statemachine.assessment.SyncReason;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.ConfigDrift.Removal;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -53,9 +54,8 @@ record DriftNotes(String mirror, String topic) {
                 + (removals.stream().allMatch(one -> one.endedMs() > 0) ? "Run" : "Once RETAINS_LESS has ended, run")
                 + " `mirrorctl verify " + topics
                 + "`, which ends this finding if no record is missing. Otherwise, while the source is"
-                + " reachable and the active cluster, replicate the topic from scratch: `mirrorctl stop " + topics
-                + "`; kafka-topics.sh --delete --topic " + topic + " on the destination; `mirrorctl start " + topics
-                + "`";
+                + " reachable and the active cluster, replicate the topic from scratch: "
+                + Commands.fromScratch(mirror, topic);
     }
 
     private static String fact(Harm harm) {
