@@ -77,7 +77,7 @@ final class LostBeginningsTest {
                     .contains(
                             "starts at offset 50 on the destination",
                             "records from offset 20",
-                            "mirrorctl start m --topics a");
+                            "and then run `mirrorctl start m --topics a`");
         });
         site.groups.log(LOST, 10, 100);
         assertThat(Poll.until(Duration.ofSeconds(10), () -> reported().isEmpty()))
