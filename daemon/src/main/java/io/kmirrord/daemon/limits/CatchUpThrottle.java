@@ -61,7 +61,8 @@ final class CatchUpThrottle {
         double speed = bytes / seconds;
         paidSpeed += NEWEST_OF_USUAL * (paidBytes / seconds - paidSpeed);
         boolean wasLifted = unthrottled.isMeasuring();
-        unthrottled.observe(speed, paidBytes / seconds, limit);
+        double ms = Math.sqrt((double) Math.max(0, squaredMs) / Math.max(1, requests)) + ROUNDING_MS;
+        unthrottled.observe(speed, paidBytes / seconds, limit, ms);
         if (unthrottled.isMeasuring()) {
             return 0;
         }
@@ -79,7 +80,6 @@ final class CatchUpThrottle {
             limit = LEAST_BYTES;
         } else {
             quietSeconds = 0;
-            double ms = Math.sqrt((double) Math.max(0, squaredMs) / requests) + ROUNDING_MS;
             limit = Math.max(least, follow(ms, speed));
         }
         return (long) limit;
@@ -87,7 +87,6 @@ final class CatchUpThrottle {
 
     /** Returns the limit that the latency allows; 0 for the lowest. */
     private double follow(double ms, double speed) {
-
         if (usualMs < 0) {
             usualMs = ms;
             latestMs = ms;

@@ -3,7 +3,9 @@ package io.kmirrord.daemon.limits;
 
 /**
  * Measures the throughput that catch-ups reach without yielding, by lifting their limit for a few seconds. That delays producers, so it
- * is rare, and it happens only after the limit has held a catch-up back for some time. No clock, no I/O; not thread-safe.
+ * is rare, and it happens only after the limit has held a catch-up back for some time. The page cache can absorb those seconds, and even
+ * a share of the result then saturates the disk. A measurement is therefore repeated once if producers become as slow as they were without
+ * a limit. No clock, no I/O; not thread-safe.
  */
 final class UnthrottledRate {
     /** Longer than the limit of a harmless catch-up needs to grow out of its way. */
@@ -18,13 +20,18 @@ final class UnthrottledRate {
     private static final double NEAR_THE_LIMIT = 0.7;
     /** Per second. An estimate that is too high would keep the limit from holding the catch-up back, and so prevent its measurement. */
     private static final double DECAY = 0.99;
+    /** The share of the measurement's latency from which the limit does not protect producers, so that lifting it costs them little. */
+    private static final double AS_SLOW = 0.75;
 
     private boolean measuring;
     private int measuredSeconds;
-    private double measuredSum;
+    private double highestSpeed;
+    private double highestMs;
     private int heldSeconds;
     private int ageSeconds = VALID_SECONDS;
     private double bytesPerSecond;
+    /** The latency that repeats the valid measurement; infinite after a repetition. */
+    private double repeatingMs;
 
     /**
      * Takes the last second's figures, in bytes per second.
@@ -32,8 +39,9 @@ final class UnthrottledRate {
      * @param speed of catch-ups beyond their allowances
      * @param paid within their allowances
      * @param limit of {@code speed}; 0 means none
+     * @param ms the latency of produce requests
      */
-    void observe(double speed, double paid, double limit) {
+    void observe(double speed, double paid, double limit, double ms) {
         ageSeconds = Math.min(VALID_SECONDS, ageSeconds + 1);
         if (speed <= 0) {
             measuring = false;
@@ -41,20 +49,33 @@ final class UnthrottledRate {
             // An old rate would let the next catch-up start faster than the machine may allow by then.
             bytesPerSecond = isMeasured() ? bytesPerSecond : 0;
         } else if (measuring) {
-            measure(speed + paid);
-        } else if (!isMeasured()) {
+            measure(speed + paid, ms);
+        } else if (isMeasured()) {
+            heldSeconds = limit > 0 && ms >= repeatingMs ? heldSeconds + 1 : Math.max(0, heldSeconds - 1);
+            measureIf(heldSeconds >= HELD_SECONDS);
+        } else {
             // Until the measurement, what a catch-up has reached is the best estimate.
             bytesPerSecond = Math.max(bytesPerSecond * DECAY, speed + paid);
-            measuring = limit > 0 && speed >= NEAR_THE_LIMIT * limit && ++heldSeconds >= HELD_SECONDS;
-            measuredSeconds = 0;
-            measuredSum = 0;
+            measureIf(limit > 0 && speed >= NEAR_THE_LIMIT * limit && ++heldSeconds >= HELD_SECONDS);
         }
     }
 
-    private void measure(double speed) {
-        measuredSum += ++measuredSeconds > IGNORED_SECONDS ? speed : 0;
+    private void measureIf(boolean due) {
+        measuring = due;
+        measuredSeconds = 0;
+        highestSpeed = 0;
+        highestMs = 0;
+    }
+
+    private void measure(double speed, double ms) {
+        if (++measuredSeconds > IGNORED_SECONDS) {
+            // A mean would be too low if the catch-up ends within the last second.
+            highestSpeed = Math.max(highestSpeed, speed);
+            highestMs = Math.max(highestMs, ms);
+        }
         if (measuredSeconds == MEASURED_SECONDS) {
-            bytesPerSecond = measuredSum / (MEASURED_SECONDS - IGNORED_SECONDS);
+            bytesPerSecond = highestSpeed;
+            repeatingMs = isMeasured() ? Double.POSITIVE_INFINITY : AS_SLOW * highestMs;
             measuring = false;
             heldSeconds = 0;
             ageSeconds = 0;

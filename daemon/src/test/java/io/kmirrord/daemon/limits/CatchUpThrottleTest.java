@@ -174,6 +174,58 @@ final class CatchUpThrottleTest {
         assertThat(run(60)).isEqualTo(CatchUpThrottle.LEAST_SHARE * possible);
     }
 
+    /** The catch-up ends early or late in the last second of the measurement. */
+    @ParameterizedTest
+    @ValueSource(doubles = {5 * MB, 150 * MB})
+    void aCatchUpThatEndsDuringTheMeasurementDoesNotLowerTheShareOfTheNext(double rest) {
+        harmful = MB;
+        possible = 0;
+        run(5);
+        possible = 200 * MB;
+        run(UnthrottledRate.HELD_SECONDS);
+        assertThat(limit).as("the measurement starts").isZero();
+        for (double rate : new double[] {200 * MB, 200 * MB, 200 * MB, rest, 0, 200 * MB}) {
+            possible = rate;
+            run(1);
+        }
+
+        assertThat(run(60)).isEqualTo(CatchUpThrottle.LEAST_SHARE * possible);
+    }
+
+    /** The disk is slower than the share of the first measurement, or only a little faster. */
+    @ParameterizedTest
+    @ValueSource(doubles = {200 * MB, 500 * MB})
+    void aMeasurementThatThePageCacheAbsorbedIsRepeated(double disk) {
+        possible = 1_000 * MB;
+        harmful = 10 * MB;
+        assertThat(run(60)).isGreaterThan(0.3 * possible);
+
+        // The page cache is full, and the unthrottled rate delays producers as much as before.
+        harmful *= disk / possible;
+        possible = disk;
+        run(30);
+
+        assertThat(run(600)).isBetween(0.4 * disk, 0.5 * disk);
+    }
+
+    @Test
+    void latencyThatNoLimitLowersRepeatsTheMeasurementOnlyOnce() {
+        harmful = 1_000 * MB;
+        possible = 0;
+        run(10);
+        possible = 200 * MB;
+        alone = 40;
+        int lifted = 0;
+
+        for (int second = 0; second < UnthrottledRate.VALID_SECONDS; second++) {
+            run(1);
+            lifted += limit == 0 ? 1 : 0;
+        }
+
+        assertThat(lifted).isEqualTo(2 * UnthrottledRate.MEASURED_SECONDS);
+        assertThat(run(10)).isGreaterThanOrEqualTo(0.4 * possible);
+    }
+
     @Test
     void aBurstBeforeTheProducersArriveDoesNotEndYielding() {
         harmful = MB;
