@@ -39,6 +39,14 @@ final class CatchUp implements Benchmark {
             return "`" + SETTING + yields + "`" + (replicas == 1 ? "" : ", " + text);
         }
 
+        /**
+         * The share of the topic up to which each setting is timed. A machine writes more slowly once it needs its disk or memory that it has
+         * not used yet, and a fixed time would expose only the faster settings to that.
+         */
+        double timedShare() {
+            return Math.min(1, 1.5 / replicas);
+        }
+
         String fixedRow() {
             return "a fixed limit of " + TARGET_SHARE + " × the rate, " + text;
         }
@@ -149,10 +157,12 @@ final class CatchUp implements Benchmark {
                 Poll.until(run.scaled(START), () -> mirror.copied(topic) >= 0.25);
                 Speed.Sample first = Speed.Sample.of(mirror, topic);
                 producer.acknowledged().take();
-                Poll.until(LONGEST, () -> mirror.copied(topic) >= 1);
+                Poll.until(LONGEST, () -> mirror.copied(topic) >= shape.timedShare());
                 Speed.Sample last = Speed.Sample.of(mirror, topic);
                 double megabytes = (last.copied() - first.copied()) * topic.bytes() / 1e6;
-                return new Window(List.of(producer.flushAndTake()), megabytes, last.seconds() - first.seconds());
+                long[] nanos = producer.flushAndTake();
+                Poll.until(LONGEST, () -> mirror.copied(topic) >= 1);
+                return new Window(List.of(nanos), megabytes, last.seconds() - first.seconds());
             } finally {
                 mirror.remove(topic);
             }
