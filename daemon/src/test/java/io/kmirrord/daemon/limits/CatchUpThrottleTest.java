@@ -160,16 +160,7 @@ final class CatchUpThrottleTest {
 
     @Test
     void aLeaderThatRunsAheadOfItsFollowersDoesNotRaiseTheShare() {
-        harmful = MB;
-        possible = 0;
-        run(5);
-        possible = 200 * MB;
-        run(UnthrottledRate.HELD_SECONDS);
-        assertThat(limit).as("the measurement starts").isZero();
-        for (double burst : new double[] {600 * MB, 350 * MB, 200 * MB, 200 * MB}) {
-            possible = burst;
-            run(1);
-        }
+        measureAt(600 * MB, 350 * MB, 200 * MB, 200 * MB);
 
         assertThat(run(60)).isEqualTo(CatchUpThrottle.LEAST_SHARE * possible);
     }
@@ -178,16 +169,7 @@ final class CatchUpThrottleTest {
     @ParameterizedTest
     @ValueSource(doubles = {5 * MB, 150 * MB})
     void aCatchUpThatEndsDuringTheMeasurementDoesNotLowerTheShareOfTheNext(double rest) {
-        harmful = MB;
-        possible = 0;
-        run(5);
-        possible = 200 * MB;
-        run(UnthrottledRate.HELD_SECONDS);
-        assertThat(limit).as("the measurement starts").isZero();
-        for (double rate : new double[] {200 * MB, 200 * MB, 200 * MB, rest, 0, 200 * MB}) {
-            possible = rate;
-            run(1);
-        }
+        measureAt(200 * MB, 200 * MB, 200 * MB, rest, 0, 200 * MB);
 
         assertThat(run(60)).isEqualTo(CatchUpThrottle.LEAST_SHARE * possible);
     }
@@ -274,5 +256,19 @@ final class CatchUpThrottleTest {
         assertThat(speed).isEqualTo(CatchUpThrottle.LEAST_BYTES);
         run(20);
         assertThat(speed).isGreaterThan(harmful / 2);
+    }
+
+    /** Holds a catch-up back until its measurement starts, and then runs one second at each of these possible rates. */
+    private void measureAt(double... rates) {
+        harmful = MB;
+        possible = 0;
+        run(5);
+        possible = 200 * MB;
+        run(UnthrottledRate.HELD_SECONDS);
+        assertThat(limit).as("the measurement starts").isZero();
+        for (double rate : rates) {
+            possible = rate;
+            run(1);
+        }
     }
 }
