@@ -12,6 +12,7 @@ import io.kmirrord.statetopic.Health.State;
 import io.kmirrord.statetopic.StateTopicException.Reason;
 import io.kmirrord.statetopic.client.StateClients;
 import io.kmirrord.statetopic.export.StateExport;
+import io.kmirrord.statetopic.reader.Opening;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import java.io.IOException;
 import java.io.StringReader;
@@ -20,9 +21,11 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -147,6 +150,41 @@ final class LossIT {
                     .singleElement()
                     .satisfies(file -> assertThat(Files.readString(file)).doesNotContain(first.toString()));
         }
+    }
+
+    @Test
+    void anOpeningThatTimesOutNamesTheDeletionOfItsTopic() {
+        StateTopicConfig config = SHARED.config("vanished");
+        KafkaNode owner = createOnOneBroker(config);
+        // Without a leader, the opening waits for offsets until its timeout.
+        assertThat(owner.stop()).isTrue();
+        try {
+            StateTopicConfig brief = config.withTimeout(Duration.ofSeconds(15));
+            assertThat(failure(StateClients.open(brief, false)))
+                    .hasMessageContaining("reading offsets")
+                    .hasMessageNotContaining("deleted");
+
+            CompletableFuture<StateTopic> opening = StateClients.open(brief, false);
+            Waiting.until("the opening has found the topic", LossIT::anOpeningWaitsForOffsets);
+            SHARED.delete(config.stateTopic());
+
+            StateTopicException failure = failure(opening);
+            assertThat(failure.reason()).isEqualTo(Reason.UNREACHABLE);
+            assertThat(failure).hasMessageContainingAll("vanished-state", "was deleted while it was being opened");
+        } finally {
+            owner.start();
+            SHARED.cluster().awaitReady(Duration.ofMinutes(2));
+        }
+        try (StateTopic retried = SHARED.open(config)) {
+            assertThat(retried.health()).isEqualTo(Health.HEALTHY);
+        }
+    }
+
+    private static boolean anOpeningWaitsForOffsets() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Stream::of)
+                .anyMatch(frame -> frame.getClassName().equals(Opening.class.getName())
+                        && frame.getMethodName().equals("offsets"));
     }
 
     @Test

@@ -4,6 +4,7 @@ package io.kmirrord.statetopic;
 import io.kmirrord.statetopic.client.StateClients;
 import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.testkit.cluster.KafkaNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -122,8 +123,19 @@ public final class SharedCluster implements BeforeAllCallback, AfterTestExecutio
         create(new NewTopic(topic, partitions, (short) replicas).configs(configs));
     }
 
+    /** Deletes a topic, and waits until its brokers no longer list it. They update their metadata before they remove the logs. */
     public void delete(String topic) {
         answer(admin().deleteTopics(List.of(topic)).all());
+        List<Integer> running = cluster().brokers().stream()
+                .filter(KafkaNode::isAlive)
+                .map(KafkaNode::id)
+                .toList();
+        Waiting.until(
+                "no broker has a log of " + topic,
+                () -> answer(admin().describeLogDirs(running).allDescriptions()).values().stream()
+                        .flatMap(dirs -> dirs.values().stream())
+                        .flatMap(dir -> dir.replicaInfos().keySet().stream())
+                        .noneMatch(partition -> partition.topic().equals(topic)));
     }
 
     /** A broker may list a topic that the test deleted a moment ago. */

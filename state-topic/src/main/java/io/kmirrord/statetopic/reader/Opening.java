@@ -78,7 +78,12 @@ public final class Opening {
 
     private void run() {
         try (ScopedAdmin admin = ScopedAdmin.open(config)) {
-            serve(admin.client());
+            TopicSetup setup = new TopicSetup(admin.client(), config, answers.deadline());
+            try {
+                serve(admin.client(), setup.prepare(create));
+            } catch (StateTopicException e) {
+                throw setup.explain(e);
+            }
         } catch (RuntimeException e) {
             LOG.debug("Opening failed", e);
             opened.completeExceptionally(explained(Problems.of(e, "opening topic " + config.stateTopic(), config)));
@@ -99,8 +104,7 @@ public final class Opening {
         return failure;
     }
 
-    private void serve(Admin admin) {
-        PreparedTopic topic = new TopicSetup(admin, config, answers.deadline()).prepare(create);
+    private void serve(Admin admin, PreparedTopic topic) {
         TopicMonitor monitor = new TopicMonitor(admin, config, CHECK_TIMEOUT);
         Set<Integer> partitions = partitions(monitor);
         Map<Integer, Long> starts = offsets(monitor, partitions, OffsetSpec.earliest());

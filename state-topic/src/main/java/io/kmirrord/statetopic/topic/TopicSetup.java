@@ -42,10 +42,12 @@ public final class TopicSetup {
     private static final long STEP_NANOS = Duration.ofMillis(50).toNanos();
 
     private static final int ASK_AGAIN = 4;
+    private static final Duration EXPLANATION = Duration.ofSeconds(2);
 
     private final Admin admin;
     private final StateTopicConfig config;
     private final Answers answers;
+    private boolean wasListed;
 
     public TopicSetup(Admin admin, StateTopicConfig config, Deadline deadline) {
         this.admin = admin;
@@ -71,6 +73,7 @@ public final class TopicSetup {
 
         NewTopic missing = TopicSettings.state(config.stateTopic(), brokers.size());
         TopicDescription state = existing(missing, create).orElseThrow(() -> notFound());
+        wasListed = true;
         // A producer that still retries can recreate it between the deletion and the creation.
         while (create && isAutoCreated(state)) {
             state = replace(state, missing);
@@ -88,6 +91,33 @@ public final class TopicSetup {
         warnings.addAll(progress(brokers.size(), create));
         warnings.forEach(LOG::warn);
         return new PreparedTopic(state.topicId(), clusterId, warnings);
+    }
+
+    /**
+     * Names the deletion of the state topic as the cause of a timeout during or after {@link #prepare}, and returns any other failure
+     * unchanged. A broker can still list a topic just after its deletion, and later requests then wait for it as for a new topic. Blocks for
+     * at most two seconds.
+     */
+    public StateTopicException explain(StateTopicException failure) {
+        if (failure.reason() != Reason.UNREACHABLE || !wasListed) {
+            return failure;
+        }
+        try {
+            if (!new Answers(config, Deadline.in(EXPLANATION))
+                    .getRaw(Topics.describe(admin, List.of(config.stateTopic())))
+                    .isEmpty()) {
+                return failure;
+            }
+        } catch (ExecutionException | TimeoutException e) {
+            failure.addSuppressed(e);
+            return failure;
+        }
+        // Not NOT_FOUND, which callers take as proof that the cluster has no mirrors.
+        return new StateTopicException(
+                Reason.UNREACHABLE,
+                "topic " + config.stateTopic() + " at " + config.bootstrapServers()
+                        + " was deleted while it was being opened, or a broker has stale metadata. Retry",
+                failure);
     }
 
     /**
