@@ -248,7 +248,10 @@ final class AdminApiIT {
         Reply hidden = api.send(RED, failover.formatted("blue"));
         assertThat(hidden.status()).isEqualTo(404);
         assertThat(hidden.text())
-                .isEqualTo(api.send(ADMIN, failover.formatted("none")).text().replace("team-none", "team-blue"));
+                .isEqualTo(api.send(RED, failover.formatted("none")).text().replace("team-none", "team-blue"));
+        // Only the advice differs, because an administrator needs no grant.
+        String missing = api.send(ADMIN, failover.formatted("none")).text().replace("team-none", "team-blue");
+        assertThat(hidden.text().replaceFirst("\\. If it exists, .*`", "")).isEqualTo(missing);
 
         JsonNode result = api.succeed(RED, failover.formatted("red"));
 
