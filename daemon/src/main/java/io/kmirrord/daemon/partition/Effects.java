@@ -29,7 +29,7 @@ final class Effects {
     /** The raises by one that move partitions off Kafka's replica fetchers, which log and remove each rejected partition. */
     private final Turns fetcherChanges = new Turns(120, Duration.ofSeconds(30));
     /** A follower flushes its leader epochs for each mark. With the short limit, a partition that is stuck holds up no other for long. */
-    private final Turns markWrites = new Turns(50, Duration.ofSeconds(1));
+    private final Turns markWrites = new Turns(16, Duration.ofSeconds(1));
 
     private final SharedSteps shared = new SharedSteps();
     private final MarkEffects marks;
