@@ -130,7 +130,10 @@ final class StandbyIT {
             Standby.soon()
                     .untilAsserted(
                             () -> assertThat(standby.run("check west").out()).contains("Not ready for a disaster"));
+            // The check tests the permission itself, whereas describe reports the last sync.
+            Console sync = standby.run("sync west");
             assertThat(standby.run("describe west --all").out())
+                    .as("%s", sync)
                     .containsIgnoringWhitespaces("--allow-principal User:kmirrord --operation Read --group late");
         } finally {
             standby.acls(true, right);

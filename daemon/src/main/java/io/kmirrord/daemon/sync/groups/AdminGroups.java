@@ -310,9 +310,10 @@ public final class AdminGroups implements ClusterGroups {
             String reported = String.valueOf(problem.getMessage());
             if (problem instanceof GroupAuthorizationException) {
                 denied.add(group);
-                why.put(
-                        group,
-                        reported + "; " + Permission.DESCRIBE_GROUPS.on(group).advice(role));
+                // The daemon commits what differs, so DESCRIBE alone would only lead to the next denial. READ includes
+                // it.
+                Permission needed = role == Role.DAEMON ? Permission.READ_GROUPS : Permission.DESCRIBE_GROUPS;
+                why.put(group, reported + "; " + needed.on(group).advice(role));
             } else if (!(problem instanceof GroupIdNotFoundException)) {
                 why.put(group, reported);
             }
