@@ -160,6 +160,18 @@ final class ShardPassesTest {
         assertThat(Files.readString(passes)).contains("three/fixes").doesNotContain("one/fixes");
     }
 
+    @Test
+    void aReleaseRoundCanBeDividedByShard() throws IOException, InterruptedException {
+        passEveryShard();
+        write("cli/Other.java", "");
+        commit("Fix\n\nRetest: OneIT, ThreeIT");
+
+        assertThat(run(List.of(), "--release", "two", "three").output()).contains("Due: three/fixes\n");
+        assertThat(run(List.of(), "--release", "three").output()).contains("No shard is due");
+        assertThat(run(List.of(), "--release", "on").output()).contains("Unknown shard 'on'");
+        assertThat(history("unproven")).containsExactly("one/fixes");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"Feature", "Fix\n\nRetest:", "Fix\n\nRetest: OneIT OneTI", "Fix\n\nRetest: *IT"})
     void aCommitThatNamesNoTestsOrAnUnknownOneInvalidatesWholeShards(String message)
