@@ -92,9 +92,14 @@ record Observer(String name, String bootstrapServers, Admin admin, String topicP
         Map<GroupPartition, Long> offsets = new HashMap<>();
         for (String group : places.stream().map(GroupPartition::group).collect(Collectors.toSet())) {
             answer(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
-                    .forEach((partition, committed) -> offsets.put(
-                            new GroupPartition(group, original(partition.topic(), partition.partition())),
-                            committed.offset()));
+                    .forEach((partition, committed) -> {
+                        // Null for the offset -1, with which the sync removes an offset.
+                        if (committed != null) {
+                            offsets.put(
+                                    new GroupPartition(group, original(partition.topic(), partition.partition())),
+                                    committed.offset());
+                        }
+                    });
         }
         return offsets;
     }

@@ -77,9 +77,9 @@ record DrilledMirror(KafkaCluster source, UpgradedSite site) {
                     .untilAsserted(() -> assertThat(admin.listConsumerGroupOffsets(GROUP)
                                     .partitionsToOffsetAndMetadata()
                                     .get())
-                            .hasEntrySatisfying(
-                                    STOCK,
-                                    committed -> assertThat(committed.offset()).isEqualTo(offset)));
+                            .extractingByKey(STOCK)
+                            .isNotNull()
+                            .returns(offset, OffsetAndMetadata::offset));
         }
     }
 }

@@ -73,9 +73,10 @@ record ShortLivedTopics(Map<String, Uuid> ids) {
                 .pollInterval(Duration.ofMillis(500))
                 .untilAsserted(() -> assertThat(answer(
                                 site.admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata()))
-                        .hasEntrySatisfying(
-                                new TopicPartition(topic, 0),
-                                found -> assertThat(found.offset()).isEqualTo(offset)));
+                        // The value is null after the sync has followed an expiry with the offset -1.
+                        .extractingByKey(new TopicPartition(topic, 0))
+                        .isNotNull()
+                        .returns(offset, OffsetAndMetadata::offset));
     }
 
     ShortLivedTopics and(ShortLivedTopics others) {
