@@ -208,7 +208,10 @@ final class Supervisor implements AutoCloseable {
         try {
             Survey survey = decisions.survey(scope, scope.running(), topic -> true, tails);
             pointMs = survey.blocked().isEmpty() ? pointMs(survey, recordedMs) : 0;
-            Window.Moved moved = move(scope, survey, new Window.Recording(recordingAtStart, isRecording()));
+            boolean currentAtEnd = isRecording()
+                    && scope().filter(now -> scope.paused().containsAll(now.paused()))
+                            .isPresent();
+            Window.Moved moved = move(scope, survey, new Window.Recording(recordingAtStart, currentAtEnd));
             RecoverySets sets =
                     decisions.preview(scope, survey, this::explainSet).sets();
             findings.addAll(RecoverySearch.report(calls.mirror(), sets, moved.warning()));

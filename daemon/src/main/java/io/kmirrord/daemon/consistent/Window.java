@@ -65,7 +65,8 @@ final class Window {
 
     /**
      * The recorder's state at both ends of a search: true if it had just recorded the source. A search takes seconds, so one that
-     * started before a new coordinator's first round, or during an outage, has read an outdated journal.
+     * started before a new coordinator's first round, or during an outage, has read an outdated journal. A pause during the search
+     * outdates it too.
      */
     record Recording(boolean atStart, boolean atEnd) {}
 
@@ -227,7 +228,7 @@ final class Window {
         Set<String> pointless =
                 topics(survey, verdict -> verdict instanceof Verdict.Blocked blocked && !blocked.undecided());
         pointless.removeAll(survey.needed().keySet());
-        Set<String> caughtUp = overtaken.isEmpty() ? Set.of() : caughtUp(survey, overtaken);
+        Set<String> caughtUp = overtaken.isEmpty() ? Set.of() : caughtUp(scope, survey, overtaken);
         return survey.ends().keySet().stream()
                 .filter(partition -> topics.contains(partition.topic())
                         || (overtaken.contains(partition) && caughtUp.contains(partition.topic()))
@@ -238,10 +239,11 @@ final class Window {
     }
 
     /** Returns the topics of the sets that lack only overtaken partitions, and so have a new point right after those restart. */
-    private static Set<String> caughtUp(Survey survey, Set<TopicPartition> overtaken) {
+    private static Set<String> caughtUp(Scope scope, Survey survey, Set<TopicPartition> overtaken) {
         Span last = survey.newest().orElseThrow().last();
         List<TopicPartition> partitions = History.partitions(last.topics());
-        Set<String> lagging = new HashSet<>();
+        // A paused topic can have every record now, but will lack those of the new point.
+        Set<String> lagging = new HashSet<>(scope.paused());
         for (int number = 0; number < partitions.size(); number++) {
             TopicPartition partition = partitions.get(number);
             boolean reached = last.end(number) != Round.UNKNOWN

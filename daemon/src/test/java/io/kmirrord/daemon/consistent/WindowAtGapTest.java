@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 final class WindowAtGapTest {
     private static final String TOPIC = "app-keys-repartition";
+    private static final String OUTPUT = "counts";
     private static final UUID ID = new UUID(1, 1);
     private static final TopicPartition OVERTAKEN = new TopicPartition(TOPIC, 0);
     private static final TopicPartition OTHER = new TopicPartition(TOPIC, 1);
@@ -59,12 +60,17 @@ final class WindowAtGapTest {
     });
 
     private static Scope scope() {
+        return scope(Desired.MIRRORING);
+    }
+
+    private static Scope scope(Desired output) {
         FakeStateTopic topic = new FakeStateTopic();
         States states = new States(topic);
         states.consistent("m");
         states.desired("m", TOPIC, ID, 1, 0, Desired.MIRRORING);
         states.state("m", TOPIC, ID, 0, 1, StateName.MIRRORING);
         states.state("m", TOPIC, ID, 1, 1, StateName.MIRRORING);
+        states.desired("m", OUTPUT, new UUID(2, 2), 1, 0, output);
         return topic.ask(view -> Scope.read(view, "m")).orElseThrow();
     }
 
@@ -87,7 +93,7 @@ final class WindowAtGapTest {
         Span span = contents.spans().findFirst().orElseThrow();
         RecoveryPoint point = new RecoveryPoint(0, 0, 0, 0, 0, 0, List.of(), 0, List.of());
         Verdict verdict = new Verdict.Point(
-                List.of(new Links.TopicSet(List.of(TOPIC), List.of(), true)),
+                List.of(new Links.TopicSet(List.of(TOPIC, OUTPUT), List.of(), true)),
                 List.of(OVERTAKEN, OTHER),
                 new RecoveryPlan(Map.of(), List.of(), Set.of(), point, NOW_MS, 0, List.of()),
                 Set.of(),
@@ -109,6 +115,15 @@ final class WindowAtGapTest {
         assertThat(raised).isEmpty();
 
         window.move(scope(), survey(SOURCE_END), new Window.Recording(true, true), NOW_MS);
+        assertThat(raised).isEqualTo(Map.of(OVERTAKEN, END_AT_GAP));
+    }
+
+    @Test
+    void thePointIsKeptWhileATopicOfTheSetIsPaused() {
+        window.move(scope(Desired.PAUSED), survey(SOURCE_END), new Window.Recording(true, true), NOW_MS);
+        assertThat(raised).isEmpty();
+
+        window.move(scope(Desired.MIRRORING), survey(SOURCE_END), new Window.Recording(true, true), NOW_MS);
         assertThat(raised).isEqualTo(Map.of(OVERTAKEN, END_AT_GAP));
     }
 

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,6 +61,14 @@ public record Scope(
         return topics.values().stream()
                 .filter(topic -> topic.state() != Desired.STOPPED)
                 .toList();
+    }
+
+    /** Returns the names of the topics that the operator has paused. */
+    public Set<String> paused() {
+        return topics.values().stream()
+                .filter(topic -> topic.state() == Desired.PAUSED)
+                .map(DesiredTopic::topic)
+                .collect(Collectors.toSet());
     }
 
     /** Returns whether there is anything to record. */
