@@ -198,11 +198,37 @@ final class Round {
                     preludes.restartBothClusters();
                     note("both clusters have restarted");
                     applications.awaitProgress(1);
+                    passPurgedRecords(applications);
                 }
                 case SLOW_LINK, CUT_LINK, LATE_OPERATOR -> note("follows the lag");
             }
         }
         addedTopics.addAll(preludes.topics());
+    }
+
+    /**
+     * Slow restarts outlast the purge interval of Kafka Streams. The repartition topic then restarts after a gap, and the manual
+     * promises no recovery point until its set has replicated that moment.
+     */
+    private void passPurgedRecords(Applications applications) {
+        if (isPurgedAhead() || hasGap()) {
+            applications.await("the repartition topic has passed its gap", () -> !isPurgedAhead());
+            Testbed.awaitRecoveryPoint(fixture, mode);
+            note("a recovery point follows the gap");
+        }
+    }
+
+    private boolean isPurgedAhead() {
+        Map<TopicPartition, Offsets> source = fixture.sourceOffsets().of(List.of(names.repartition()));
+        return destinationOffsets().entrySet().stream()
+                .anyMatch(replicated -> source.containsKey(replicated.getKey())
+                        && source.get(replicated.getKey()).logStart()
+                                > replicated.getValue().highWatermark());
+    }
+
+    private boolean hasGap() {
+        return fixture.mirrors().states(names.mirror(), names.repartition()).values().stream()
+                .anyMatch(state -> state.memory().gaps().count() > 0);
     }
 
     private void damageLinks(Applications applications) {
@@ -319,7 +345,10 @@ final class Round {
             note(daemon.name() + " killed after at least " + records + " state records");
             daemon.start();
         }
-        return command.join();
+        Mode.Response response = command.join();
+        // A restarted coordinator has forgotten the figure that it offered, and prints a new one if records have
+        // arrived since.
+        return daemonKilled && response.refused() && response.confirmed() ? mode.failover(fixture) : response;
     }
 
     private long stateRecords() {
