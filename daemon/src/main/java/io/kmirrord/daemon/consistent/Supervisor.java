@@ -79,6 +79,10 @@ final class Supervisor implements AutoCloseable {
 
     private long restedNanos;
     private boolean news;
+
+    /** The last search started while the source was not being recorded, so it could not let a partition pass a gap. */
+    private boolean outdated;
+
     private @Nullable Failover failover;
 
     Supervisor(MirrorCalls calls, Clients clients, Runnable discoverSoon) {
@@ -166,7 +170,9 @@ final class Supervisor implements AutoCloseable {
         Recorder running = recorder != null ? recorder : startRecorder();
         news |= running.takeNews();
         long nowNanos = System.nanoTime();
-        if (nowNanos - searchNanos >= 0 || (news && nowNanos - restedNanos >= 0)) {
+        // A new coordinator's first search is outdated and also the slowest, so the pause after it could last minutes.
+        boolean resumed = outdated && isRecording();
+        if (resumed || nowNanos - searchNanos >= 0 || (news && nowNanos - restedNanos >= 0)) {
             news = false;
             search(scope, running);
         }
@@ -201,7 +207,7 @@ final class Supervisor implements AutoCloseable {
     private void search(Scope scope, Recorder running) {
         long startNanos = System.nanoTime();
         long recordedMs = running.roundMs();
-        boolean recordingAtStart = isRecording();
+        outdated = !isRecording();
         Duration pause = Duration.ofMillis(
                 Math.min(length.toMillis(), scope.settings().groups().intervalMs()));
         List<Skipped> findings = new ArrayList<>();
@@ -211,7 +217,7 @@ final class Supervisor implements AutoCloseable {
             boolean currentAtEnd = isRecording()
                     && scope().filter(now -> scope.paused().containsAll(now.paused()))
                             .isPresent();
-            Window.Moved moved = move(scope, survey, new Window.Recording(recordingAtStart, currentAtEnd));
+            Window.Moved moved = move(scope, survey, new Window.Recording(!outdated, currentAtEnd));
             RecoverySets sets =
                     decisions.preview(scope, survey, this::explainSet).sets();
             findings.addAll(RecoverySearch.report(calls.mirror(), sets, moved.warning()));
