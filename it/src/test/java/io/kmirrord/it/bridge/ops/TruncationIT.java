@@ -45,7 +45,13 @@ final class TruncationIT {
         bridges = BridgeCluster.start(
                 CLUSTERS,
                 "cut",
-                KafkaCluster.builder().brokers(3).logDirsPerBroker(2).property("log.cleaner.backoff.ms", "300"));
+                KafkaCluster.builder()
+                        .brokers(3)
+                        .logDirsPerBroker(2)
+                        .property("log.cleaner.backoff.ms", "300")
+                        // A paused follower must stay unfenced for a barrier's timeout, and for the 5 s that an append
+                        // waits for the first disk grant of a log directory.
+                        .property("broker.session.timeout.ms", "15000"));
     }
 
     private static KafkaNode followerOf(MirrorTopic topic) {
