@@ -21,6 +21,10 @@ public final class Cleanup implements AutoCloseable {
     private final Deque<AutoCloseable> processes = new ArrayDeque<>();
     private final Set<Path> folders = new LinkedHashSet<>();
     private final Thread hook = new Thread(this::end, "mirrorctl-cleanup");
+
+    /** The command and the shutdown hooks close concurrently. None may remove a folder while another still stops its processes. */
+    private final Object closing = new Object();
+
     private volatile boolean ending;
 
     public Cleanup() {
@@ -74,18 +78,20 @@ public final class Cleanup implements AutoCloseable {
 
     private void closeAll() {
         var failures = new ArrayList<Exception>();
-        for (var running : taken()) {
-            try {
-                running.close();
-            } catch (Exception e) {
-                failures.add(e);
+        synchronized (closing) {
+            for (var running : taken()) {
+                try {
+                    running.close();
+                } catch (Exception e) {
+                    failures.add(e);
+                }
             }
-        }
-        for (var folder : takenFolders()) {
-            try {
-                Trees.delete(folder);
-            } catch (RuntimeException e) {
-                failures.add(e);
+            for (var folder : takenFolders()) {
+                try {
+                    Trees.delete(folder);
+                } catch (RuntimeException e) {
+                    failures.add(e);
+                }
             }
         }
         failures.forEach(failure -> System.err.println("mirrorctl: cleanup failed: " + failure));

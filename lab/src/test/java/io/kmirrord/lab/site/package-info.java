@@ -1,0 +1,4 @@
+@NullMarked
+package io.kmirrord.lab.site;
+
+import org.jspecify.annotations.NullMarked;
