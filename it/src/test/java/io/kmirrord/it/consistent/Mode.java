@@ -33,6 +33,14 @@ enum Mode {
         return run(fixture, "plan", "failover", fixture.mirror());
     }
 
+    /** Returns whether a plan succeeds now. After 10 s without a response, which a cold coordinator can need, it asks for a retry. */
+    boolean hasRecoveryPoint(MirrorFixture fixture) {
+        List<String> arguments = arguments("plan", "failover", fixture.mirror());
+        Console console = Console.at(fixture.destination(), arguments.toArray(String[]::new));
+        return !console.err().contains("KM5005")
+                && !response(arguments, console, Duration.ZERO).refused();
+    }
+
     /** Fails over all topics, and accepts an old recovery point with the command that the rejection prints. */
     Response failover(MirrorFixture fixture) {
         List<String> command =
@@ -50,12 +58,20 @@ enum Mode {
                 .orElse(first);
     }
 
-    private Response run(MirrorFixture fixture, String... command) {
+    private List<String> arguments(String... command) {
         List<String> arguments = new ArrayList<>(List.of(command));
         arguments.addAll(this == CONSISTENT ? List.of("--consistent", "-o", "json") : List.of("-o", "json"));
+        return arguments;
+    }
+
+    private Response run(MirrorFixture fixture, String... command) {
+        List<String> arguments = arguments(command);
         long start = System.nanoTime();
         Console console = Console.at(fixture.destination(), arguments.toArray(String[]::new));
-        Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
+        return response(arguments, console, Duration.ofNanos(System.nanoTime() - start));
+    }
+
+    private Response response(List<String> arguments, Console console, Duration elapsed) {
         assertThat(console.exitCode())
                 .as("exit code of %s%n%s%n%s", arguments, console.out(), console.err())
                 .isIn(this == CONSISTENT ? List.of(0, REFUSED) : List.of(0));

@@ -158,7 +158,7 @@ final class Testbed implements AutoCloseable {
 
     /** Waits until {@code plan failover} succeeds. */
     static void awaitRecoveryPoint(MirrorFixture fixture, Mode mode) {
-        if (!Poll.until(Await.TIMEOUT, () -> !mode.plan(fixture).refused())) {
+        if (!Poll.until(Await.TIMEOUT, () -> mode.hasRecoveryPoint(fixture))) {
             throw new AssertionError("No recovery point: " + mode.plan(fixture).message());
         }
     }
