@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.bench;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -167,14 +168,14 @@ final class ReportTest {
         Path page = guide();
         new Report(RESULTS).writeTo(dir);
         assertThat(page)
-                .content()
+                .content(UTF_8)
                 .contains("2 × processor")
                 .startsWith("# Benchmarks")
                 .contains("| 10.0 (n=1) | 1.25 (n=1) |\n")
                 .doesNotContain("| target |")
                 .containsOnlyOnce("no memory");
         assertThat(dir.resolve("images").resolve("performance-speed.svg"))
-                .content()
+                .content(UTF_8)
                 .contains(">120</text>");
     }
 
@@ -184,7 +185,7 @@ final class ReportTest {
         new Report(RESULTS).writeTo(dir);
         new Report(results("8 × processor", List.of(), read(Network.FAR, 60, 90))).writeTo(dir);
         assertThat(page)
-                .content()
+                .content(UTF_8)
                 .contains("2 × processor", "| 120 (100–300, n=3) |")
                 .contains("8 × processor", "| 90.0 (n=1) | 1.50 (n=1) |")
                 .doesNotContain("| 10.0 (n=1) | 1.25 (n=1) |");
@@ -241,7 +242,7 @@ final class ReportTest {
                 .map(benchmark -> new Sample(benchmark.name(), "row", "quantity", 1, true, 1))
                 .toList();
         new Report(new Results("one host", "2026-12-26", List.of(), List.of(), List.of(), samples, false)).writeTo(dir);
-        assertThat(page).content().containsOnlyOnce("one host");
+        assertThat(page).content(UTF_8).containsOnlyOnce("one host");
     }
 
     @Test
@@ -258,7 +259,7 @@ final class ReportTest {
 
         new Report(results("a new host", List.of(), samples)).writeTo(dir);
 
-        assertThat(page).content().contains("a new host").contains(empty + next + "Measured on an old host.");
+        assertThat(page).content(UTF_8).contains("a new host").contains(empty + next + "Measured on an old host.");
     }
 
     @Test
@@ -275,7 +276,7 @@ final class ReportTest {
                             samples,
                             false))
                     .writeTo(dir);
-            assertThat(page).content().contains("host of " + benchmark.name());
+            assertThat(page).content(UTF_8).contains("host of " + benchmark.name());
         }
     }
 }
