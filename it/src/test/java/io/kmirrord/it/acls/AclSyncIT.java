@@ -15,8 +15,6 @@ import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Sites;
 import io.kmirrord.it.fixture.TopicSettings;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaVersion;
 import io.kmirrord.testkit.cluster.Versions;
@@ -214,7 +212,11 @@ class AclSyncIT {
         there.put(MAY_NOT_DESCRIBE);
         try {
             there.put(read("denied-b", "User:app"));
-            awaitReported(Permission.DESCRIBE_CLUSTER.onCluster().advice(Role.MIRROR) + " (SOURCE_UNAUTHORIZED)", true);
+            awaitReported(
+                    "`kafka-acls.sh --bootstrap-server " + fixture.source().bootstrapServers()
+                            + " --command-config \"${ADMIN_CONFIG:?}\" --add --allow-principal " + ANONYMOUS
+                            + " --operation Describe --cluster` (SOURCE_UNAUTHORIZED)",
+                    true);
             assertThat(here.on("denied-")).containsExactly(before);
             try (var producer = Clients.plain(fixture.source().bootstrapServers(), "all")) {
                 Clients.send(producer, PACER, 0, "goes on");
