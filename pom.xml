@@ -33,6 +33,10 @@
 
   <!-- Every version of the build stands here and nowhere else. -->
   <properties>
+    <!--
+      The build needs JDK 25, but the bridge runs in the broker's JVM, and the daemon on its host. Kafka 4 supports Java 17 there.
+      The tests have the same release, so that they can run on each supported Java.
+    -->
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-12-01T00:00:00Z</project.build.outputTimestamp>
@@ -44,20 +48,21 @@
     <kafka.line43.version>4.3.2</kafka.line43.version>
     <kafka.line44.version>4.4.0</kafka.line44.version>
     <!-- The newest release of Kafka's file connectors on Maven Central. -->
-    <connect-file.version>4.3.1</connect-file.version>
+    <connect-file.version>4.3.2</connect-file.version>
 
     <netty.version>4.2.22.Final</netty.version>
+    <!-- The OAuth classes of kafka-clients need Jackson 2, so Jackson 3 would be a second copy in the packages. -->
     <jackson.version>2.23.1</jackson.version>
     <!-- Newer than those of kafka-clients, because the daemon decompresses a source's batches with them. -->
     <snappy-java.version>1.1.10.13</snappy-java.version>
     <lz4-java.version>1.17.1</lz4-java.version>
     <zstd-jni.version>1.6.0-3</zstd-jni.version>
-    <json-schema-validator.version>1.5.1</json-schema-validator.version>
-    <re2j.version>1.8</re2j.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
+    <re2j.version>1.9</re2j.version>
     <jose4j.version>0.9.7</jose4j.version>
     <picocli.version>4.7.7</picocli.version>
-    <micrometer.version>1.17.4</micrometer.version>
-    <byte-buddy.version>1.18.17</byte-buddy.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <byte-buddy.version>1.18.18</byte-buddy.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- What stock brokers carry: the bridge compiles against it, so that no newer method can slip in. -->
     <slf4j.broker.version>1.7.36</slf4j.broker.version>
@@ -73,13 +78,14 @@
 
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <!-- Products of the shard "applications", which its tests resolve at run time. -->
     <opentelemetry-agent.version>2.34.0</opentelemetry-agent.version>
     <jmx-exporter.version>1.0.1</jmx-exporter.version>
-    <debezium.version>3.7.1.Final</debezium.version>
+    <debezium.version>3.8.0.Final</debezium.version>
+    <!-- The newest release that has a Kafka connector. -->
     <flink.version>2.2.1</flink.version>
     <flink-kafka.version>5.0.0-2.2</flink-kafka.version>
     <spark.version>4.3.0</spark.version>
@@ -95,11 +101,9 @@
     <pitest-junit.version>1.2.3</pitest-junit.version>
     <jacoco.version>0.8.16</jacoco.version>
 
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
-
-    <javac.lint>all</javac.lint>
 
     <!-- Only Linux has the option for huge pages, which save CPU time in a virtual machine. -->
     <test.jvm.common>--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=128m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Dio.netty.leakDetection.level=paranoid</test.jvm.common>
@@ -358,7 +362,7 @@
             <showWarnings>true</showWarnings>
             <failOnWarning>true</failOnWarning>
             <compilerArgs>
-              <arg>-Xlint:${javac.lint},-processing,-classfile,-options,-path</arg>
+              <arg>-Xlint:all,-processing,-classfile,-options,-path</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/generated-sources/.*</arg>
@@ -380,7 +384,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <groups>${test.groups}</groups>
             <trimStackTrace>false</trimStackTrace>
@@ -391,7 +395,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <forkCount>${it.forks}</forkCount>
             <!-- A fixed order, in which the short tests of the bridge come last and fill the idle JVMs. -->
@@ -454,12 +458,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.8.0</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -469,12 +473,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -484,12 +488,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -497,7 +501,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <goals>
@@ -506,12 +510,12 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.9,)</version>
+                  <version>[3.10,)</version>
                   <message>Use ./mvnw: it brings the Maven that this build is tested with.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
-                  <message>Build with JDK 17 or later: set JAVA_HOME.</message>
+                  <version>[25,)</version>
+                  <message>Build with JDK 25 or later: set JAVA_HOME.</message>
                 </requireJavaVersion>
               </rules>
             </configuration>
@@ -521,7 +525,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>
@@ -553,19 +557,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <!--
-        Warnings are errors, so a newer JDK gets the lint categories of JDK 17 and no others. "serial" is left out: from JDK 18 it also
-        reports the fields of exceptions, which are never serialized here.
-      -->
-      <id>newer-jdk</id>
-      <activation>
-        <jdk>[18,)</jdk>
-      </activation>
-      <properties>
-        <javac.lint>auxiliaryclass,cast,dep-ann,deprecation,divzero,empty,fallthrough,finally,overloads,overrides,rawtypes,removal,static,text-blocks,try,unchecked,varargs</javac.lint>
-      </properties>
-    </profile>
     <profile>
       <!--
         For .ci/run only: tests what an earlier build of the same commit left in target/. The jar and shade plugins still run, because

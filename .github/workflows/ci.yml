@@ -27,10 +27,10 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last one is the default. One test runs a broker on JDK 25.
+          # The last one is the default. Some tests run the packages and a broker on the oldest supported Java.
           java-version: |
-            25
             17
+            25
       # .ci/run installs actionlint with it.
       - uses: mamba-org/setup-micromamba@v2
         with:

@@ -67,7 +67,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
       # As root, because histories with a full disk mount volumes.
       - run: >-
           sudo --preserve-env --set-home env "PATH=$PATH"
@@ -89,7 +89,7 @@ jobs:
             !it/target/it/**/0000*.log
           retention-days: 14
 
-  # The commands of the README, from a clean clone and without root.
+  # The commands of the README, from a clean clone and without root. JDK 25 builds, and the tests run on each supported Java.
   readme:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -105,6 +105,8 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: |
+            ${{ matrix.java }}
+            25
       - run: cli/mirrorctl demo
-      - run: ./mvnw -B verify
+      - run: ./mvnw -B verify "-Djvm=$JAVA_HOME_${{ matrix.java }}_X64/bin/java"

@@ -41,7 +41,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
       - run: sudo apt-get -qq update && sudo apt-get -qqy install --no-install-recommends rpm
       - run: deploy/package
       - uses: docker/setup-qemu-action@v3

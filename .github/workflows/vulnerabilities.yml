@@ -20,7 +20,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
       - run: deploy/package
       - uses: google/osv-scanner-action/osv-scanner-action@v2.3.8
         with:

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The daemon and mirrorctl. Context: the root of the repository, after deploy/package
-# A newer base: docker buildx imagetools inspect eclipse-temurin:17-jre-jammy, then put tag and digest here.
-ARG JAVA_IMAGE=eclipse-temurin:17.0.21_9-jre-jammy@sha256:2a9eb226abb654c9d1f91b53cf638d20cb3abb726d1b18a67909c29515545469
+# A newer base: docker buildx imagetools inspect eclipse-temurin:25-jre-noble, then put tag and digest here.
+ARG JAVA_IMAGE=eclipse-temurin:25.0.5.1_2-jre-noble@sha256:2ec98aa522c472deadfd2b7c5b39bca680e33ef522a53a72f10789bdf89a6bb5
 FROM ${JAVA_IMAGE}
 
 ADD deploy/target/kmirrord-[0-9]*.tar.gz /opt/

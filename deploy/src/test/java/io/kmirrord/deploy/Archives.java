@@ -53,6 +53,11 @@ final class Archives {
         return Packages.unpackTar(name, Files.createDirectory(clusters.dir().resolve(name)));
     }
 
+    /** Selects the Java of the programs that start later. */
+    void javaHome(Path home) {
+        environment.put("JAVA_HOME", home.toString());
+    }
+
     Bridges bridges() {
         return new Bridges(bridge, clusters.socketDir(), Map.of());
     }

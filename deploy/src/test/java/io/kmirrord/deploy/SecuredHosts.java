@@ -21,6 +21,8 @@ import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 final class SecuredHosts {
     private static final String ADMINISTRATOR = "admin";
     private static final String PASSWORD = "the-administrator's";
+
+    @SuppressWarnings("InlineFormatString") // The template is too long to read inside its method.
     private static final String SETTINGS = """
             node.id=%1$d
             controller.quorum.voters=%2$s

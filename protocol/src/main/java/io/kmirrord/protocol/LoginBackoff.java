@@ -145,6 +145,7 @@ public final class LoginBackoff {
                 });
     }
 
+    @SuppressWarnings("ReferenceEquality") // Only this attempt may clear the field.
     private synchronized void finish(Peer peer, @Nullable Throwable failure, CompletableFuture<Void> mine) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (failure == null) {

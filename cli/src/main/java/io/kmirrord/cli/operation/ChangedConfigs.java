@@ -7,6 +7,7 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.CleanerConfigs;
 import io.kmirrord.statemachine.view.StateView;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -55,7 +56,7 @@ public record ChangedConfigs(Destination standby, String mirror, Optional<Destin
                         .ifPresent(report -> changed.put(topic.onStandby(), report));
             }
         }
-        return changed;
+        return Collections.unmodifiableMap(changed);
     }
 
     /** The earlier stop counts, because the later one can have recorded values that were already raised. */

@@ -51,6 +51,7 @@ public final class PrefixedPatterns {
                 });
     }
 
+    @SuppressWarnings("JdkObsolete") // Only hitEnd shows whether a longer name could match.
     private static boolean canMatch(String text, String prefix) {
         if (Names.isTopic(text)) {
             return text.startsWith(prefix);

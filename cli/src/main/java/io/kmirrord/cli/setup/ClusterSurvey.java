@@ -63,7 +63,7 @@ record ClusterSurvey(AdminSession session) {
         Admin admin = session.admin();
         DescribeClusterResult cluster = admin.describeCluster();
         List<Node> nodes = session.await(cluster.nodes(), "listing brokers").stream()
-                .sorted(Comparator.comparing(Node::id))
+                .sorted(Comparator.comparingInt(Node::id))
                 .toList();
         ClientSecurity security = ClientSecurity.of(config.clientProperties());
         ClusterBrokers brokers = new AdminBrokers(() -> CompletableFuture.completedFuture(admin));

@@ -21,6 +21,7 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
     /** Keeps a command line far below the limit of the operating system. */
     private static final int MOST_RESOURCES = 200;
 
+    @SuppressWarnings("InlineFormatString") // The template is too long to read inside its method.
     private static final String START = """
             #!/bin/sh
             # Creates kmirrord's users and ACLs on %1$s. It removes nothing, and can be repeated. Kafka's tools must be on the PATH.
@@ -78,6 +79,7 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
             esac
             """;
 
+    @SuppressWarnings("InlineFormatString") // The template is too long to read inside its method.
     private static final String WITNESS = """
 
             if [ "$open" != false ]; then

@@ -21,6 +21,7 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout) {
 
     private static final String SOCKET = "/run/kmirrord-bridge/bridge.sock";
 
+    @SuppressWarnings("InlineFormatString") // The template is too long to read inside its method.
     private static final String START = """
             #!/bin/sh
             # Installs kmirrord's settings on one node of %1$s, and restarts nothing. Run it as root on every broker and controller.
@@ -64,6 +65,7 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout) {
             id "$broker" >/dev/null || stop "Pass the user that runs the Kafka node as the second argument."
             """;
 
+    @SuppressWarnings("InlineFormatString") // The template is too long to read inside its method.
     private static final String BRIDGE = """
 
             # Other mirrors could depend on the settings of an earlier installation.

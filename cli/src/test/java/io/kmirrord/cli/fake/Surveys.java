@@ -13,6 +13,7 @@ import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,6 @@ public final class Surveys {
         records.add(new StateRecord(
                 new RecordKey.RequestOutcome(key.mirror(), key.requestId()),
                 new RecordValue.Outcome(true, "read", 1, survey.atMs(), details)));
-        return records;
+        return Collections.unmodifiableList(records);
     }
 }

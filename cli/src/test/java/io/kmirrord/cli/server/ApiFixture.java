@@ -4,8 +4,9 @@ package io.kmirrord.cli.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.CliError;
@@ -180,9 +181,9 @@ abstract class ApiFixture {
     /** Also checks the response against the OpenAPI document, without tolerating undocumented fields. */
     Reply send(String user, String request, String key) {
         Reply reply = unvalidated(api, user, request, key);
-        assertThat(JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                        .getSchema(SCHEMAS.response(request, reply.status()))
-                        .validate(reply.body()))
+        assertThat(SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                        .getSchema(SCHEMAS.response(request, reply.status()).toString(), InputFormat.JSON)
+                        .validate(reply.body().toString(), InputFormat.JSON))
                 .as(reply.text())
                 .isEmpty();
         return reply;

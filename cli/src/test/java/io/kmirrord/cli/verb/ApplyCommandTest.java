@@ -3,8 +3,8 @@ package io.kmirrord.cli.verb;
 
 import static io.kmirrord.cli.verb.VerbFixture.obey;
 import static io.kmirrord.cli.verb.VerbFixture.refused;
-import static io.kmirrord.cli.verb.VerbFixture.values;
 import static io.kmirrord.cli.verb.VerbFixture.west;
+import static io.kmirrord.cli.verb.VerbFixture.written;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -81,7 +81,7 @@ final class ApplyCommandTest {
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         Golden.check("apply.txt", run.out());
         assertThat(cluster.state.view().mirrors()).containsExactly("north", "west");
-        assertThat(values(cluster, RecordValue.Outcome.class)).allMatch(RecordValue.Outcome::done);
+        assertThat(written(cluster, RecordValue.Outcome.class)).allMatch(RecordValue.Outcome::done);
         var written = cluster.state.written().size();
         unchanged(apply(example));
         unchanged(apply(example, "--dry-run"));
@@ -128,7 +128,7 @@ final class ApplyCommandTest {
         assertThat(cluster.state.view().topics("west").values())
                 .hasSize(2)
                 .allMatch(topic -> topic.state() == Desired.STOPPED);
-        assertThat(values(cluster, DaemonRequest.class)).isEmpty();
+        assertThat(written(cluster, DaemonRequest.class)).isEmpty();
     }
 
     @Test

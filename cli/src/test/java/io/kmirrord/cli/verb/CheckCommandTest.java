@@ -2,8 +2,8 @@
 package io.kmirrord.cli.verb;
 
 import static io.kmirrord.cli.verb.VerbFixture.refused;
-import static io.kmirrord.cli.verb.VerbFixture.values;
 import static io.kmirrord.cli.verb.VerbFixture.west;
+import static io.kmirrord.cli.verb.VerbFixture.written;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.fake.FakeCluster;
@@ -59,7 +59,7 @@ final class CheckCommandTest {
         Golden.check(
                 "verb-check-west-o-json.txt",
                 cluster.run("check", "west", "-o", "json").out());
-        var asked = values(cluster, DaemonRequest.CheckRequest.class);
+        var asked = written(cluster, DaemonRequest.CheckRequest.class);
         assertThat(asked).extracting(DaemonRequest.CheckRequest::nodeId).containsExactly(1, 2, 1, 2);
         assertThat(asked.get(0).config()).containsKey("source.bootstrap.servers");
         assertThat(cluster.state.written().stream()
@@ -127,7 +127,7 @@ final class CheckCommandTest {
             assertThat(run.out() + run.err()).contains(text);
         }
         assertThat(cluster.run("check", "west").exitCode()).isEqualTo(ExitCode.OK);
-        assertThat(values(cluster, DaemonRequest.CheckRequest.class))
+        assertThat(written(cluster, DaemonRequest.CheckRequest.class))
                 .extracting(DaemonRequest.CheckRequest::start)
                 .containsExactly(true, false, true, false, false, false);
     }

@@ -62,7 +62,7 @@ final class ConfirmedStopTest {
             return check.nodeId() == 1 ? Map.of(USERS, Cause.NOT_LEADER) : Map.of();
         });
         assertThat(run(ExitCode.OK, "failover west")).contains("all 3 partitions are done");
-        assertThat(VerbFixture.values(cluster, WriteCheck.class))
+        assertThat(VerbFixture.written(cluster, WriteCheck.class))
                 .filteredOn(check -> check.mirroredEnds().containsKey(USERS.topicId()))
                 .extracting(WriteCheck::nodeId)
                 .containsExactly(1, 2);
@@ -97,12 +97,12 @@ final class ConfirmedStopTest {
                 "users", Samples.facts("users", Collections.nCopies(1_200, 1).toArray(Integer[]::new)));
         Leaders.respond(cluster, check -> Map.of(new PartitionId("west", USERS.topicId(), 1_199), Cause.FENCE));
         assertThat(run(ExitCode.PARTIAL, "failover west --topics users")).contains("1199 of 1200 partitions done");
-        assertThat(VerbFixture.values(cluster, WriteCheck.class)).hasSize(3);
+        assertThat(VerbFixture.written(cluster, WriteCheck.class)).hasSize(3);
     }
 
     @Test
     void olderDaemonsGetNoCheckAndAreNamed() {
         assertThat(run(ExitCode.OK, "failover west")).contains("nodes [1, 2] are too old to confirm");
-        assertThat(VerbFixture.values(cluster, WriteCheck.class)).isEmpty();
+        assertThat(VerbFixture.written(cluster, WriteCheck.class)).isEmpty();
     }
 }

@@ -3,8 +3,8 @@ package io.kmirrord.cli.verb;
 
 import static io.kmirrord.cli.verb.VerbFixture.obey;
 import static io.kmirrord.cli.verb.VerbFixture.refused;
-import static io.kmirrord.cli.verb.VerbFixture.values;
 import static io.kmirrord.cli.verb.VerbFixture.west;
+import static io.kmirrord.cli.verb.VerbFixture.written;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -166,7 +166,7 @@ final class ConsistentFailoverTest {
                         .exitCode())
                 .isZero();
         assertThat(failover().err()).contains("Type the mirror's name").doesNotContain(warning);
-        assertThat(values(cluster, ConsistentFailover.class)).allMatch(ConsistentFailover::preview);
+        assertThat(written(cluster, ConsistentFailover.class)).allMatch(ConsistentFailover::preview);
     }
 
     @Test
@@ -174,8 +174,8 @@ final class ConsistentFailoverTest {
         respond(FOUND, both(new Rewind(Map.of(), true), StateName.STOPPED));
         heartbeat(99, -40_000, List.of(ConsistentFailover.class.getSimpleName()));
         List<Integer> requestsAtEachWait = new ArrayList<>();
-        cluster.insteadOfAwaitingHeartbeats = () ->
-                requestsAtEachWait.add(values(cluster, ConsistentFailover.class).size());
+        cluster.insteadOfAwaitingHeartbeats = () -> requestsAtEachWait.add(
+                written(cluster, ConsistentFailover.class).size());
 
         assertThat(failover("--yes").exitCode()).isZero();
         assertThat(requestsAtEachWait).containsOnly(1);
@@ -203,7 +203,7 @@ final class ConsistentFailoverTest {
         assertThat(failover("--dry-run").out()).isEqualTo(run.out());
         assertThat(point(cluster.run("plan", "failover", "west", "--consistent", "-o", "json")))
                 .isEqualTo(POINT);
-        assertThat(values(cluster, ConsistentFailover.class)).hasSize(3).allMatch(ConsistentFailover::preview);
+        assertThat(written(cluster, ConsistentFailover.class)).hasSize(3).allMatch(ConsistentFailover::preview);
         assertThat(cluster.state.view().records()).containsExactlyInAnyOrderElementsOf(before);
     }
 
@@ -216,14 +216,14 @@ final class ConsistentFailoverTest {
         respond(FOUND, both(CLOSED.opened(), StateName.STOPPED));
         cluster.type("east");
         assertError(failover(), CliError.NOT_AGREED, ExitCode.REFUSED, "orders, users", "recovery point: 2026");
-        assertThat(values(cluster, ConsistentFailover.class)).singleElement().matches(ConsistentFailover::preview);
+        assertThat(written(cluster, ConsistentFailover.class)).singleElement().matches(ConsistentFailover::preview);
 
         cluster.type("west");
         Run run = failover("-o", "json");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(point(run)).isEqualTo(POINT);
         assertThat(run.out()).contains("salvaged and truncated 340 offsets in 2 partitions");
-        assertThat(values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
+        assertThat(written(cluster, RecordValue.MirrorTopic.class)).isEmpty();
         assertThat(cluster.run("history", "west").out())
                 .contains("failover --consistent west by ada", "all 3 partitions are done", "recovery point: 2026")
                 .as("two of the three markers are commits")
@@ -250,7 +250,7 @@ final class ConsistentFailoverTest {
         assertThat(cluster.run("failover", "west").out())
                 .contains("all 3 partitions")
                 .doesNotContain("abandons");
-        assertThat(values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
+        assertThat(written(cluster, RecordValue.MirrorTopic.class)).isEmpty();
     }
 
     @Test
@@ -267,7 +267,7 @@ final class ConsistentFailoverTest {
                     "--exclude",
                     "`mirrorctl failover west` remains available");
         }
-        assertThat(values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
+        assertThat(written(cluster, RecordValue.MirrorTopic.class)).isEmpty();
         assertThat(cluster.run("history", "west").out()).containsOnlyOnce("REJECTED (KM2040): orders-1 lags");
     }
 
@@ -417,7 +417,7 @@ final class ConsistentFailoverTest {
                         9,
                         -1)));
         assertThat(cluster.run("recover", "west", "--no-wait").exitCode()).isEqualTo(ExitCode.OK);
-        assertThat(values(cluster, RecordValue.MirrorTopic.class))
+        assertThat(written(cluster, RecordValue.MirrorTopic.class))
                 .singleElement()
                 .extracting(RecordValue.MirrorTopic::rewind)
                 .isEqualTo(CLOSED);

@@ -2,7 +2,7 @@
 package io.kmirrord.cli.verb;
 
 import static io.kmirrord.cli.verb.VerbFixture.refused;
-import static io.kmirrord.cli.verb.VerbFixture.values;
+import static io.kmirrord.cli.verb.VerbFixture.written;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.fake.FakeCluster;
@@ -67,7 +67,7 @@ final class CreateCommandTest {
                 dir.resolve("west.properties"), "source.bootstrap.servers=a:9092\nmax.cut.records=5\n");
         var run = cluster.run("create", "west", "--config", file.toString(), "--set", "max.cut.records=7");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
-        assertThat(values(cluster, RecordValue.Mirror.class).get(0).config())
+        assertThat(written(cluster, RecordValue.Mirror.class).get(0).config())
                 .containsExactlyInAnyOrderEntriesOf(
                         Map.of("source.bootstrap.servers", "a:9092", "max.cut.records", "7"));
     }
@@ -76,7 +76,7 @@ final class CreateCommandTest {
     void aSourceWithoutAPortIsAProfile() {
         var run = cluster.run("create", "west", "--source", "west.eu");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
-        assertThat(values(cluster, RecordValue.Mirror.class).get(0).config())
+        assertThat(written(cluster, RecordValue.Mirror.class).get(0).config())
                 .isEqualTo(Map.of("source.profile", "west.eu"));
         assertThat(cluster.run("list").out()).contains("west.eu");
     }
@@ -90,7 +90,7 @@ final class CreateCommandTest {
                 new RecordValue.Mirror(former.config(), List.of(), List.of(), null, FakeCluster.NOW_MS + 50, true, 1)));
         assertThat(cluster.run("create", "west", "--source", "a:1").exitCode()).isEqualTo(ExitCode.OK);
         assertThat(cluster.state.written().get(1).key()).isEqualTo(new RecordKey.Mirror("west", 6, "op-1"));
-        assertThat(values(cluster, RecordValue.Mirror.class).get(0).sinceGeneration())
+        assertThat(written(cluster, RecordValue.Mirror.class).get(0).sinceGeneration())
                 .isEqualTo(FakeCluster.NOW_MS + 51);
     }
 
@@ -189,6 +189,6 @@ final class CreateCommandTest {
         var run = cluster.run("create", "west", "--source", "a:1");
         assertThat(run.exitCode()).isEqualTo(ExitCode.REFUSED);
         assertThat(run.err()).contains(CliError.OVERTAKEN.number());
-        assertThat(values(cluster, RecordValue.Outcome.class)).hasSize(1).noneMatch(RecordValue.Outcome::done);
+        assertThat(written(cluster, RecordValue.Outcome.class)).hasSize(1).noneMatch(RecordValue.Outcome::done);
     }
 }

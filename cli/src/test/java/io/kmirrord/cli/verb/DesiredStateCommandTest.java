@@ -3,8 +3,8 @@ package io.kmirrord.cli.verb;
 
 import static io.kmirrord.cli.verb.VerbFixture.obey;
 import static io.kmirrord.cli.verb.VerbFixture.refused;
-import static io.kmirrord.cli.verb.VerbFixture.values;
 import static io.kmirrord.cli.verb.VerbFixture.west;
+import static io.kmirrord.cli.verb.VerbFixture.written;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -45,8 +45,9 @@ final class DesiredStateCommandTest {
                 .isEqualTo(new StateRecord(
                         new RecordKey.MirrorTopic("west", "orders", Samples.GENERATION, 1, "op-1"),
                         StateValues.topic(Samples.id("orders"), Desired.STOPPED, false, false, FakeCluster.NOW_MS)));
-        assertThat(values(cluster, RecordValue.Operation.class).get(0).topics()).containsExactly("orders", "users");
-        assertThat(values(cluster, RecordValue.Outcome.class)).singleElement().matches(RecordValue.Outcome::done);
+        assertThat(written(cluster, RecordValue.Operation.class).get(0).topics())
+                .containsExactly("orders", "users");
+        assertThat(written(cluster, RecordValue.Outcome.class)).singleElement().matches(RecordValue.Outcome::done);
     }
 
     @ParameterizedTest
@@ -141,7 +142,7 @@ final class DesiredStateCommandTest {
         var run = cluster.run("stop", "west", "--topics", "orders");
         assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
         Golden.check("change-partial.txt", run.out());
-        assertThat(values(cluster, RecordValue.Outcome.class)).singleElement().matches(outcome -> !outcome.done());
+        assertThat(written(cluster, RecordValue.Outcome.class)).singleElement().matches(outcome -> !outcome.done());
     }
 
     @Test
@@ -172,7 +173,7 @@ final class DesiredStateCommandTest {
         assertThat(cluster.run("pause", "west").exitCode()).isEqualTo(ExitCode.OK);
         obey(cluster, StateName.MIRRORING);
         assertThat(cluster.run("resume", "west").exitCode()).isEqualTo(ExitCode.OK);
-        assertThat(values(cluster, RecordValue.MirrorTopic.class).stream().map(RecordValue.MirrorTopic::desired))
+        assertThat(written(cluster, RecordValue.MirrorTopic.class).stream().map(RecordValue.MirrorTopic::desired))
                 .containsExactly(Desired.PAUSED, Desired.PAUSED, Desired.MIRRORING, Desired.MIRRORING);
         assertThat(cluster.state.view().desired("west", "users").orElseThrow().revision())
                 .isEqualTo(2);
@@ -187,7 +188,7 @@ final class DesiredStateCommandTest {
                         desired.key(), StateValues.topic(Samples.id("users"), Desired.MIRRORING, true, false, 1)),
                 Samples.failed("west", "users", 0, FailureCode.LONG_PAUSE, 1, -1));
         cluster.run("recover", "west", "--no-wait");
-        assertThat(values(cluster, RecordValue.MirrorTopic.class))
+        assertThat(written(cluster, RecordValue.MirrorTopic.class))
                 .singleElement()
                 .matches(again -> !again.overwriteLocal());
     }
@@ -201,7 +202,7 @@ final class DesiredStateCommandTest {
         assertThat(run.out()).contains("orders has no FAILED partition");
         assertThat(cluster.state.written().get(1).key())
                 .isEqualTo(new RecordKey.MirrorTopic("west", "users", Samples.GENERATION, 1, "op-1"));
-        assertThat(values(cluster, RecordValue.MirrorTopic.class))
+        assertThat(written(cluster, RecordValue.MirrorTopic.class))
                 .singleElement()
                 .matches(desired -> desired.desired() == Desired.MIRRORING);
     }
@@ -211,7 +212,7 @@ final class DesiredStateCommandTest {
         var run = cluster.run("stop", "west", "--no-wait");
         assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
         assertThat(run.out()).contains("request written; not waiting for completion");
-        assertThat(values(cluster, RecordValue.MirrorTopic.class)).hasSize(2);
+        assertThat(written(cluster, RecordValue.MirrorTopic.class)).hasSize(2);
     }
 
     @Test
@@ -235,7 +236,7 @@ final class DesiredStateCommandTest {
                 "plan failback west");
         var run = cluster.run("pause", "west", "--no-wait");
         assertThat(run.out()).contains("users is stopped and was skipped");
-        assertThat(values(cluster, RecordValue.MirrorTopic.class)).hasSize(1);
+        assertThat(written(cluster, RecordValue.MirrorTopic.class)).hasSize(1);
     }
 
     @Test

@@ -2,8 +2,8 @@
 package io.kmirrord.cli.verb;
 
 import static io.kmirrord.cli.verb.VerbFixture.refused;
-import static io.kmirrord.cli.verb.VerbFixture.values;
 import static io.kmirrord.cli.verb.VerbFixture.west;
+import static io.kmirrord.cli.verb.VerbFixture.written;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.fake.FakeCluster;
@@ -84,7 +84,7 @@ final class DiffCommandTest {
         var run = cluster.run("diff", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.DIFFERENCES);
         Golden.check("diff.txt", run.out());
-        assertThat(values(cluster, DaemonRequest.DiffRequest.class))
+        assertThat(written(cluster, DaemonRequest.DiffRequest.class))
                 .containsExactly(new DaemonRequest.DiffRequest(
                         List.of(),
                         List.of("topics", "configs", "groups", "acls", "quotas", "users"),
@@ -130,7 +130,7 @@ final class DiffCommandTest {
         var run = cluster.run(
                 "diff", "west", "--topics", "orders,u.*", "--only", "users,topics,users", "--timeout", "5s");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
-        assertThat(values(cluster, DaemonRequest.DiffRequest.class))
+        assertThat(written(cluster, DaemonRequest.DiffRequest.class))
                 .containsExactly(new DaemonRequest.DiffRequest(
                         List.of("orders", "u.*"), List.of("topics", "users"), FakeCluster.NOW_MS + 5_000));
     }

@@ -359,11 +359,15 @@ final class EvidenceTest {
         cluster.progress.clear();
         assertThat(out("failover west")).contains("Lost: unknown");
         assertThat(out("history")).contains("loss: unknown", "loss: unknown; no record was known to be missing");
-        assertThat(VerbFixture.values(cluster, DaemonRequest.class)).isEmpty();
+        assertThat(VerbFixture.written(cluster, DaemonRequest.class)).isEmpty();
     }
 
     @Test
     void aSourceThatRespondsToAnotherDaemonIsNotReportedAsLost() {
+        assertNotLostWhileAnotherDaemonGetsResponses();
+    }
+
+    private void assertNotLostWhileAnotherDaemonGetsResponses() {
         PartitionId id = new PartitionId("west", Samples.id("orders"), 1);
         cluster.progress.put(
                 id, new PartitionProgress(id, "orders", 0, 0, 100, 100, 100, 0, NOW_MS - 40_000, 0, "", NOW_MS));
@@ -397,6 +401,6 @@ final class EvidenceTest {
     void aPausedMirrorsSourceThatRespondsToAnotherDaemonIsNotReportedAsLost() {
         VerbFixture.obey(cluster, StateName.PAUSED);
         out("pause west");
-        aSourceThatRespondsToAnotherDaemonIsNotReportedAsLost();
+        assertNotLostWhileAnotherDaemonGetsResponses();
     }
 }

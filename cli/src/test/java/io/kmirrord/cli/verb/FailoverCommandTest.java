@@ -3,8 +3,8 @@ package io.kmirrord.cli.verb;
 
 import static io.kmirrord.cli.verb.VerbFixture.obey;
 import static io.kmirrord.cli.verb.VerbFixture.refused;
-import static io.kmirrord.cli.verb.VerbFixture.values;
 import static io.kmirrord.cli.verb.VerbFixture.west;
+import static io.kmirrord.cli.verb.VerbFixture.written;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.fake.FakeCluster;
@@ -37,13 +37,13 @@ final class FailoverCommandTest {
         assertThat(run.out())
                 .startsWith(
                         "failover west: all 3 partitions are done\n  transactions aborted: 3\n\nLost: unknown.\nNext: ");
-        assertThat(values(cluster, RecordValue.MirrorTopic.class))
+        assertThat(written(cluster, RecordValue.MirrorTopic.class))
                 .hasSize(2)
                 .allMatch(desired -> desired.desired() == Desired.STOPPED);
-        assertThat(values(cluster, RecordValue.Operation.class))
+        assertThat(written(cluster, RecordValue.Operation.class))
                 .singleElement()
                 .matches(operation -> operation.verb().equals("failover"));
-        assertThat(values(cluster, RecordValue.Outcome.class))
+        assertThat(written(cluster, RecordValue.Outcome.class))
                 .singleElement()
                 .extracting(RecordValue.Outcome::details)
                 .isEqualTo(Map.of(
@@ -99,7 +99,7 @@ final class FailoverCommandTest {
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out()).contains("failover west: all 3 partitions are done");
         assertThat(run.err()).contains("failed to record this result in the history");
-        assertThat(values(cluster, RecordValue.MirrorTopic.class))
+        assertThat(written(cluster, RecordValue.MirrorTopic.class))
                 .allMatch(desired -> desired.atMs() == FakeCluster.NOW_MS + 300_000);
     }
 

@@ -193,7 +193,7 @@ final class FirstSwitchoverTest {
         west.brokers = Set.of(1);
         respond(west, true, "ok");
         assertThat(run(ExitCode.OK, "plan switchover west --prepare")).contains("replicate deleted-.*, ord.*");
-        assertThat(VerbFixture.values(west, DaemonRequest.CheckRequest.class))
+        assertThat(VerbFixture.written(west, DaemonRequest.CheckRequest.class))
                 .flatExtracting(DaemonRequest.CheckRequest::includes)
                 .containsExactly("ord.*");
     }

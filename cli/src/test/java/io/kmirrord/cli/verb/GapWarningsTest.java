@@ -47,7 +47,7 @@ final class GapWarningsTest {
                 .contains(WARNING, "unmarked.topics", "mirrorctl config west --set unmarked.state.logs=false");
         assertThat(printed("failover west --dry-run")).contains(WARNING);
         assertThat(printed("failover west")).containsSubsequence(WARNING, "Type the mirror's name");
-        assertThat(VerbFixture.values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
+        assertThat(VerbFixture.written(cluster, RecordValue.MirrorTopic.class)).isEmpty();
     }
 
     @Test

@@ -173,7 +173,7 @@ final class MoveFindingsTest {
         cluster.topics.put("users", Samples.facts("users", -1));
         cluster.beforeListingBrokers = () -> cluster.topics.put("users", Samples.facts("users", 1));
         run(ExitCode.OK, "promote west --yes");
-        assertThat(VerbFixture.values(cluster, PromotionCheck.class))
+        assertThat(VerbFixture.written(cluster, PromotionCheck.class))
                 .extracting(PromotionCheck::afterStop)
                 .containsExactly(false, false, true);
     }
@@ -185,7 +185,7 @@ final class MoveFindingsTest {
         assertThat(run(ExitCode.LAGGING, "promote west --timeout 1ms"))
                 .containsPattern(row("orders(-1)?", "blocked by " + code))
                 .contains("--accept " + code);
-        assertThat(VerbFixture.values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
+        assertThat(VerbFixture.written(cluster, RecordValue.MirrorTopic.class)).isEmpty();
         assertThat(cluster.run("failover", "west").out()).contains("all 3 partitions are done");
     }
 

@@ -107,7 +107,7 @@ final class OffsetGapTest {
     void anOlderDaemonPreventsOnlyTheGap() {
         assertThat(run(ExitCode.REFUSED, "failover", "--yes")).contains("KM2060", "--offset-gap 0");
         assertThat(run(ExitCode.REFUSED, "failover", "--yes --consistent")).contains("KM2060");
-        assertThat(VerbFixture.values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
+        assertThat(VerbFixture.written(cluster, RecordValue.MirrorTopic.class)).isEmpty();
         VerbFixture.obey(cluster, StateName.STOPPED);
         run(ExitCode.OK, "failover", "--yes --offset-gap 0");
     }

@@ -3,8 +3,8 @@ package io.kmirrord.cli.verb;
 
 import static io.kmirrord.cli.verb.VerbFixture.obey;
 import static io.kmirrord.cli.verb.VerbFixture.refused;
-import static io.kmirrord.cli.verb.VerbFixture.values;
 import static io.kmirrord.cli.verb.VerbFixture.west;
+import static io.kmirrord.cli.verb.VerbFixture.written;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -200,10 +200,10 @@ final class OtherCommandsTest {
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(cluster.run("config", "west", "--unset", "on.gap").exitCode())
                 .isEqualTo(ExitCode.OK);
-        assertThat(values(cluster, RecordValue.Mirror.class).get(1).config())
+        assertThat(written(cluster, RecordValue.Mirror.class).get(1).config())
                 .containsExactlyInAnyOrderEntriesOf(
                         Map.of("source.bootstrap.servers", "west-source:9092", "max.cut.records", "9"));
-        assertThat(values(cluster, RecordValue.Mirror.class).get(1).includes()).containsExactly("orders", "users");
+        assertThat(written(cluster, RecordValue.Mirror.class).get(1).includes()).containsExactly("orders", "users");
         assertThat(cluster.state.view().revision("west")).isEqualTo(3);
         var same = cluster.run("config", "west", "--set", "max.cut.records=9");
         assertThat(same.out()).contains("nothing to do").contains("already has these settings");
@@ -222,13 +222,13 @@ final class OtherCommandsTest {
         assertThat(run.out())
                 .contains("1 started topic is now excluded but still mirrored, including orders")
                 .contains("mirrorctl stop west --topics 'ord.*,tmp'");
-        var changed = values(cluster, RecordValue.Mirror.class).get(0);
+        var changed = written(cluster, RecordValue.Mirror.class).get(0);
         assertThat(changed.includes()).containsExactly("orders", "logs-.*");
         assertThat(changed.excludes()).containsExactly("ord.*", "tmp");
-        assertThat(values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
+        assertThat(written(cluster, RecordValue.MirrorTopic.class)).isEmpty();
         assertThat(cluster.run("config", "west", "--remove-exclude", "tmp").exitCode())
                 .isEqualTo(ExitCode.OK);
-        assertThat(values(cluster, RecordValue.Mirror.class).get(1).excludes()).containsExactly("ord.*");
+        assertThat(written(cluster, RecordValue.Mirror.class).get(1).excludes()).containsExactly("ord.*");
         assertThat(cluster.run("config", "west", "--add-exclude", "ord.*").out())
                 .contains("nothing to do");
     }
@@ -387,7 +387,7 @@ final class OtherCommandsTest {
     void requestExpiryFollowsTheClocksOfTheDaemons(String line) {
         cluster.state.seed(Samples.heartbeat(1, -120_000));
         cluster.run(line.split(" "));
-        assertThat(values(cluster, DaemonRequest.class))
+        assertThat(written(cluster, DaemonRequest.class))
                 .isNotEmpty()
                 .allMatch(request -> request.expiresMs() > FakeCluster.NOW_MS + 120_000);
     }

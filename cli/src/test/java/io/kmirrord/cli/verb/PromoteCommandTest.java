@@ -2,8 +2,8 @@
 package io.kmirrord.cli.verb;
 
 import static io.kmirrord.cli.verb.VerbFixture.refused;
-import static io.kmirrord.cli.verb.VerbFixture.values;
 import static io.kmirrord.cli.verb.VerbFixture.west;
+import static io.kmirrord.cli.verb.VerbFixture.written;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.fake.FakeCluster;
@@ -74,16 +74,16 @@ final class PromoteCommandTest {
                         "group g has active members",
                         "group app lacks its changelog");
         assertThat(run.err()).contains("3 partitions have caught up");
-        assertThat(values(cluster, PromotionCheck.class))
+        assertThat(written(cluster, PromotionCheck.class))
                 .containsExactly(
                         new PromotionCheck(
                                 List.of(), 10_000, PromotionCheck.BEFORE_STOP, FakeCluster.NOW_MS + 70_000, true),
                         new PromotionCheck(List.of(), 10_000, FakeCluster.NOW_MS, FakeCluster.NOW_MS + 60_000, true));
         assertThat(cluster.state.view().records()).noneMatch(record -> record.key() instanceof RecordKey.Request);
-        assertThat(values(cluster, RecordValue.MirrorTopic.class))
+        assertThat(written(cluster, RecordValue.MirrorTopic.class))
                 .hasSize(2)
                 .allMatch(desired -> desired.desired() == Desired.STOPPED);
-        assertThat(values(cluster, RecordValue.Operation.class))
+        assertThat(written(cluster, RecordValue.Operation.class))
                 .isNotEmpty()
                 .allMatch(operation -> operation.verb().equals("promote"));
     }
@@ -94,11 +94,11 @@ final class PromoteCommandTest {
         Run run = cluster.run("promote", "west", "--topics", "orders", "--timeout", "5s", "--quiet-period", "2s");
         assertThat(run.exitCode()).isEqualTo(ExitCode.LAGGING);
         assertThat(run.err()).contains("KM6001", "producer id 7", "mirrorctl failover west");
-        assertThat(values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
-        assertThat(values(cluster, PromotionCheck.class))
+        assertThat(written(cluster, RecordValue.MirrorTopic.class)).isEmpty();
+        assertThat(written(cluster, PromotionCheck.class))
                 .containsExactly(new PromotionCheck(
                         List.of("orders"), 2_000, PromotionCheck.BEFORE_STOP, FakeCluster.NOW_MS + 7_000, true));
-        assertThat(values(cluster, Outcome.class)).singleElement().matches(outcome -> !outcome.done());
+        assertThat(written(cluster, Outcome.class)).singleElement().matches(outcome -> !outcome.done());
     }
 
     @Test
@@ -143,7 +143,7 @@ final class PromoteCommandTest {
         Run run = cluster.run("promote", "west");
         assertThat(run.exitCode()).isEqualTo(ExitCode.REFUSED);
         assertThat(run.err()).contains("KM2015", "orders-0 is FAILED");
-        assertThat(values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
+        assertThat(written(cluster, RecordValue.MirrorTopic.class)).isEmpty();
     }
 
     @ParameterizedTest
@@ -153,7 +153,7 @@ final class PromoteCommandTest {
         Run run = cluster.run("promote", "west", "--timeout", "50ms", "--quiet-period", "1ms");
         assertThat(run.exitCode()).isEqualTo(ExitCode.TIMEOUT);
         assertThat(run.err()).contains("KM5002", "promote request for mirror 'west'");
-        assertThat(values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
+        assertThat(written(cluster, RecordValue.MirrorTopic.class)).isEmpty();
     }
 
     @Test
@@ -168,9 +168,9 @@ final class PromoteCommandTest {
                 : List.of());
         assertThat(cluster.run("promote", "west").exitCode()).isEqualTo(ExitCode.OK);
         long agreedMs = FakeCluster.NOW_MS + 300_000;
-        assertThat(values(cluster, PromotionCheck.class).get(0).expiresMs()).isEqualTo(agreedMs + 70_000);
-        assertThat(values(cluster, PromotionCheck.class).get(1).stoppedMs()).isEqualTo(agreedMs);
-        assertThat(values(cluster, RecordValue.MirrorTopic.class))
+        assertThat(written(cluster, PromotionCheck.class).get(0).expiresMs()).isEqualTo(agreedMs + 70_000);
+        assertThat(written(cluster, PromotionCheck.class).get(1).stoppedMs()).isEqualTo(agreedMs);
+        assertThat(written(cluster, RecordValue.MirrorTopic.class))
                 .as("records of the source that are later than this are reported")
                 .allMatch(desired -> desired.atMs() == agreedMs);
     }

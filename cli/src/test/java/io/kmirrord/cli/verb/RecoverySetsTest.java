@@ -2,8 +2,8 @@
 package io.kmirrord.cli.verb;
 
 import static io.kmirrord.cli.verb.VerbFixture.refused;
-import static io.kmirrord.cli.verb.VerbFixture.values;
 import static io.kmirrord.cli.verb.VerbFixture.west;
+import static io.kmirrord.cli.verb.VerbFixture.written;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -88,7 +88,7 @@ final class RecoverySetsTest {
         assertThat(run("failover west --consistent --confirm-loss 339").err())
                 .contains(CliError.NO_RECOVERY_POINT.number(), "--confirm-loss 340`");
         assertThat(run("failover west --consistent --confirm-loss 340").err()).contains(CliError.NOT_AGREED.number());
-        assertThat(values(cluster, ScopedFailover.class)).hasSize(2).allMatch(ScopedFailover::preview);
+        assertThat(written(cluster, ScopedFailover.class)).hasSize(2).allMatch(ScopedFailover::preview);
     }
 
     @Test
@@ -122,7 +122,7 @@ final class RecoverySetsTest {
     void theRequestHasTheOptions() {
         respond(false, OLD);
         run("failover west --consistent --exclude orders --confirm-loss 0 --yes");
-        assertThat(values(cluster, ScopedFailover.class))
+        assertThat(written(cluster, ScopedFailover.class))
                 .singleElement()
                 .returns(List.of("orders"), ScopedFailover::excludes)
                 .returns(0L, ScopedFailover::confirmedOffsets)

@@ -2,8 +2,8 @@
 package io.kmirrord.cli.verb;
 
 import static io.kmirrord.cli.verb.VerbFixture.refused;
-import static io.kmirrord.cli.verb.VerbFixture.values;
 import static io.kmirrord.cli.verb.VerbFixture.west;
+import static io.kmirrord.cli.verb.VerbFixture.written;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -144,18 +144,20 @@ final class SalvageCommandTest {
         var run = cluster.run("salvage", "prune", "west", "--older-than", "30d");
         assertThat(run.exitCode()).as(run.err() + run.out()).isEqualTo(ExitCode.OK);
         assertThat(run.out()).contains("2 salvages, DELETED 2");
-        assertThat(values(cluster, DaemonRequest.SalvagePruneRequest.class))
+        assertThat(written(cluster, DaemonRequest.SalvagePruneRequest.class))
                 .extracting(DaemonRequest.SalvagePruneRequest::nodeId, DaemonRequest.SalvagePruneRequest::salvageIds)
                 .containsExactly(tuple(1, List.of("orders-0/17-7-1")), tuple(2, List.of("orders-1/17-7-2")));
         assertThat(cluster.state.view().openRequests(DaemonRequest.SalvagePruneRequest.class, 1, 0))
                 .isEmpty();
         assertThat(cluster.state.view().records())
                 .noneMatch(record -> record.value() instanceof DaemonRequest.SalvagePruneRequest);
-        assertThat(values(cluster, RecordValue.Operation.class)).singleElement().satisfies(operation -> {
-            assertThat(operation.verb()).isEqualTo("salvage prune");
-            assertThat(operation.topics()).containsExactly("orders");
-        });
-        assertThat(values(cluster, RecordValue.Outcome.class)).singleElement().matches(RecordValue.Outcome::done);
+        assertThat(written(cluster, RecordValue.Operation.class))
+                .singleElement()
+                .satisfies(operation -> {
+                    assertThat(operation.verb()).isEqualTo("salvage prune");
+                    assertThat(operation.topics()).containsExactly("orders");
+                });
+        assertThat(written(cluster, RecordValue.Outcome.class)).singleElement().matches(RecordValue.Outcome::done);
         assertThat(cluster.run("salvage", "list", "west").out())
                 .contains("users-0/17-7-3")
                 .doesNotContain("orders");

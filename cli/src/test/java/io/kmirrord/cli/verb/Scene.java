@@ -31,6 +31,7 @@ import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.TopicPatterns;
 import io.kmirrord.testkit.mirror.StateValues;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -292,7 +293,7 @@ final class Scene {
                     Map.of("generation", Long.toString(start.generation()), "topics", String.join(",", topics)));
         }
         records.add(new StateRecord(new RecordKey.RequestOutcome(key.mirror(), key.requestId()), outcome));
-        return records;
+        return Collections.unmodifiableList(records);
     }
 
     private static Outcome compared(List<ObstacleLines.Line> found) {

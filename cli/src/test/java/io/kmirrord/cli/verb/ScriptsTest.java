@@ -36,7 +36,7 @@ final class ScriptsTest {
         Run run = cluster.run(verb, "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.err()).contains(WARNING);
-        assertThat(VerbFixture.values(cluster, RecordValue.MirrorTopic.class))
+        assertThat(VerbFixture.written(cluster, RecordValue.MirrorTopic.class))
                 .hasSize(2)
                 .allMatch(topic -> topic.desired() == Desired.STOPPED);
     }

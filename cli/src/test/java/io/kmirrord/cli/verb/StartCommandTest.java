@@ -2,8 +2,8 @@
 package io.kmirrord.cli.verb;
 
 import static io.kmirrord.cli.verb.VerbFixture.refused;
-import static io.kmirrord.cli.verb.VerbFixture.values;
 import static io.kmirrord.cli.verb.VerbFixture.west;
+import static io.kmirrord.cli.verb.VerbFixture.written;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.fake.FakeCluster;
@@ -92,7 +92,7 @@ final class StartCommandTest {
         var run = cluster.run("start", "west", "--topics", "invoices", "--exclude", "tmp.*", "--overwrite-local");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out()).contains("start west: 1 partition is done").contains("created: invoices");
-        assertThat(values(cluster, DaemonRequest.StartRequest.class))
+        assertThat(written(cluster, DaemonRequest.StartRequest.class))
                 .containsExactly(new DaemonRequest.StartRequest(
                         List.of("invoices"),
                         List.of("tmp.*"),
@@ -109,7 +109,7 @@ final class StartCommandTest {
     @CsvSource({"earliest, -2", "latest, -1", "2023-11-14T00:00:00+02:00, 1699912800000"})
     void theRequestSpecifiesTheFirstRecordToReplicate(String from, long fromMs) {
         cluster.run("start", "west", "--from", from, "--no-wait");
-        assertThat(values(cluster, DaemonRequest.StartRequest.class))
+        assertThat(written(cluster, DaemonRequest.StartRequest.class))
                 .extracting(DaemonRequest.StartRequest::fromMs)
                 .containsExactly(fromMs);
     }
@@ -255,7 +255,7 @@ final class StartCommandTest {
                 .contains("missing: 3")
                 .doesNotContain("created:", "skipped:");
         assertThat(run.out()).contains("\"number\" : \"KM2015\"");
-        assertThat(values(cluster, RecordValue.Outcome.class)).singleElement().matches(outcome -> !outcome.done());
+        assertThat(written(cluster, RecordValue.Outcome.class)).singleElement().matches(outcome -> !outcome.done());
     }
 
     @Test
@@ -275,7 +275,7 @@ final class StartCommandTest {
         var run = cluster.run("start", "west", "--no-wait");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out()).contains("request: op-1");
-        assertThat(values(cluster, DaemonRequest.StartRequest.class))
+        assertThat(written(cluster, DaemonRequest.StartRequest.class))
                 .singleElement()
                 .matches(start -> start.includes().isEmpty() && start.expiresMs() == FakeCluster.NOW_MS + 600_000);
     }
@@ -292,8 +292,8 @@ final class StartCommandTest {
                 "users");
         var run = cluster.run("start", "west", "--topics", "users", "--confirm-cut");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
-        assertThat(values(cluster, DaemonRequest.StartRequest.class)).isEmpty();
-        assertThat(values(cluster, RecordValue.MirrorTopic.class))
+        assertThat(written(cluster, DaemonRequest.StartRequest.class)).isEmpty();
+        assertThat(written(cluster, RecordValue.MirrorTopic.class))
                 .singleElement()
                 .matches(desired ->
                         desired.confirmCut() && !desired.overwriteLocal() && desired.desired() == Desired.MIRRORING);
@@ -327,7 +327,7 @@ final class StartCommandTest {
                 .contains("would request the start of inv.*")
                 .contains("would start invoices")
                 .contains("would cut invoices-0: 3 records");
-        assertThat(values(cluster, DaemonRequest.StartRequest.class)).isEmpty();
+        assertThat(written(cluster, DaemonRequest.StartRequest.class)).isEmpty();
         assertThat(cluster.state.view().openRequests("west", FakeCluster.NOW_MS))
                 .as("no request remains open")
                 .isEmpty();
@@ -350,7 +350,7 @@ final class StartCommandTest {
                 .contains(CliError.LOCAL_RECORDS.number())
                 .contains("would cut invoices-0: 3 records")
                 .contains("--confirm-loss 3");
-        assertThat(values(cluster, DaemonRequest.StartRequest.class).get(0).confirmedLoss())
+        assertThat(written(cluster, DaemonRequest.StartRequest.class).get(0).confirmedLoss())
                 .isEqualTo(2);
     }
 }

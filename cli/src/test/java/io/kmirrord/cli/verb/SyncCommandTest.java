@@ -2,8 +2,8 @@
 package io.kmirrord.cli.verb;
 
 import static io.kmirrord.cli.verb.VerbFixture.refused;
-import static io.kmirrord.cli.verb.VerbFixture.values;
 import static io.kmirrord.cli.verb.VerbFixture.west;
+import static io.kmirrord.cli.verb.VerbFixture.written;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.fake.FakeCluster;
@@ -38,10 +38,10 @@ final class SyncCommandTest {
                         "sync west: everything was checked; 1 skipped; run `mirrorctl describe west` for the reasons",
                         "topics started: new-1,new-2",
                         "groups skipped: 0");
-        assertThat(values(cluster, DaemonRequest.SyncRequest.class))
+        assertThat(written(cluster, DaemonRequest.SyncRequest.class))
                 .containsExactly(new DaemonRequest.SyncRequest(FakeCluster.NOW_MS + 60_000));
         assertThat(cluster.state.written()).contains(new StateRecord(new RecordKey.Request("west", "op-1"), null));
-        assertThat(values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
+        assertThat(written(cluster, RecordValue.MirrorTopic.class)).isEmpty();
     }
 
     @Test
@@ -50,7 +50,7 @@ final class SyncCommandTest {
         var run = cluster.run("sync", "west", "-o", "json");
         assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
         assertThat(run.out()).contains("\"done\" : false", "connection refused", "\"configs\" : 0");
-        assertThat(values(cluster, RecordValue.Outcome.class)).anyMatch(outcome -> !outcome.done());
+        assertThat(written(cluster, RecordValue.Outcome.class)).anyMatch(outcome -> !outcome.done());
     }
 
     @Test

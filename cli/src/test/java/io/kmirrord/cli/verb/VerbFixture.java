@@ -81,7 +81,7 @@ final class VerbFixture {
     }
 
     /** Returns the written values of a type. */
-    static <V extends RecordValue> List<V> values(FakeCluster cluster, Class<V> type) {
+    static <V extends RecordValue> List<V> written(FakeCluster cluster, Class<V> type) {
         return cluster.state.written().stream()
                 .map(StateRecord::value)
                 .filter(type::isInstance)

@@ -2,8 +2,8 @@
 package io.kmirrord.cli.verb;
 
 import static io.kmirrord.cli.verb.VerbFixture.refused;
-import static io.kmirrord.cli.verb.VerbFixture.values;
 import static io.kmirrord.cli.verb.VerbFixture.west;
+import static io.kmirrord.cli.verb.VerbFixture.written;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.fake.FakeCluster;
@@ -106,7 +106,7 @@ final class VerifyCommandTest {
         var late = cluster.run("verify", "west", "--timeout", "50ms", "--topics", "ord.*", "--rate", "2000");
         assertThat(late.exitCode()).as(late.err()).isEqualTo(ExitCode.TIMEOUT);
         assertThat(late.out()).contains("no difference so far; 0 of 2 partitions", "mirrorctl verify west --status");
-        assertThat(values(cluster, DaemonRequest.VerifyRequest.class))
+        assertThat(written(cluster, DaemonRequest.VerifyRequest.class))
                 .containsExactly(new DaemonRequest.VerifyRequest(
                         List.of("ord.*"), 2_000, FakeCluster.NOW_MS, FakeCluster.NOW_MS + 30 * DAY));
         assertThat(cluster.run("verify", "west", "--stop").exitCode()).isEqualTo(ExitCode.OK);

@@ -145,7 +145,7 @@ public final class FetchPace {
 
     private record Fetch(Mirror mirror, long number, long bytes, boolean farBehind, Allowance allowance, Runnable go) {
         private static final Comparator<Fetch> ORDER =
-                Comparator.comparing(Fetch::farBehind).thenComparing(Fetch::number);
+                Comparator.comparing(Fetch::farBehind).thenComparingLong(Fetch::number);
     }
 
     private static final class Limit {

@@ -12,7 +12,7 @@ final class EffectFailure extends Exception {
     private static final long serialVersionUID = 1L;
     private static final Logger LOG = LoggerFactory.getLogger(PartitionActor.class);
 
-    private final Failure failure;
+    private final transient Failure failure;
 
     EffectFailure(FailureCode code, String detail) {
         super(code + ": " + detail);

@@ -74,6 +74,7 @@ final class MirrorSources implements AutoCloseable {
     }
 
     /** Connects to a mirror's source that has no connection yet. An unusable source fails with the reason. */
+    @SuppressWarnings("ReferenceEquality") // A replaced source is another object.
     void connect(MirrorInfo info) {
         String name = info.name();
         MirrorSettings settings = info.settings();

@@ -214,6 +214,7 @@ final class SourcePositions implements AutoCloseable {
     }
 
     /** Repeated requests keep the reader open, because rereading the topic each time costs more. */
+    @SuppressWarnings("ReferenceEquality") // A later attempt is another future.
     private synchronized void dropUnused(CompletableFuture<StateTopic> opening) {
         long before = uses;
         CompletableFuture.delayedExecutor(KEEP_OPEN_S, TimeUnit.SECONDS).execute(() -> {
@@ -227,6 +228,7 @@ final class SourcePositions implements AutoCloseable {
         });
     }
 
+    @SuppressWarnings("ReferenceEquality") // A later attempt is another future.
     private synchronized void drop(CompletableFuture<StateTopic> opening) {
         if (open == opening) {
             open = null;

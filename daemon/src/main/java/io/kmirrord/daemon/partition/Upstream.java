@@ -11,6 +11,7 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -108,7 +109,7 @@ final class Upstream {
         for (Hop hop : chain) {
             mirrors.add(hop.mirror());
             if (hop.sourceClusterId().equals(clusterId)) {
-                return mirrors;
+                return Collections.unmodifiableList(mirrors);
             }
         }
         return List.of();

@@ -123,7 +123,7 @@ final class BrokerSteps {
         }
         brokers.stream()
                 .filter(broker -> !responses.containsKey(broker.idString()))
-                .sorted(Comparator.comparing(Node::id))
+                .sorted(Comparator.comparingInt(Node::id))
                 .forEach(broker -> failures.add(new Failed(
                         RehearsalReason.BROKER_UNREACHABLE,
                         broker.idString(),

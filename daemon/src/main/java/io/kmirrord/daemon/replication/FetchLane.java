@@ -10,6 +10,7 @@ import io.kmirrord.protocol.FetchSession;
 import io.kmirrord.protocol.FetchedPartition;
 import io.kmirrord.protocol.WireException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -161,6 +162,7 @@ final class FetchLane {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // Members are distinguished by identity.
     synchronized List<FetchTarget> targets(Member member) {
         return wanted.values().stream()
                 .filter(each -> each.member() == member)
@@ -179,6 +181,7 @@ final class FetchLane {
     }
 
     /** Returns the targets of the last request that a member still has after it has processed its partitions of the response. */
+    @SuppressWarnings("ReferenceEquality") // Members are distinguished by identity.
     synchronized List<Unchanged> unchanged(Member member) {
         List<Unchanged> found = new ArrayList<>();
         wanted.forEach((partition, each) -> {
@@ -351,7 +354,7 @@ final class FetchLane {
             calls.add(this::closeSession);
         }
         members.forEach(member -> calls.add(() -> member.failed(cause, ends)));
-        return calls;
+        return Collections.unmodifiableList(calls);
     }
 
     private void startProcessing() {

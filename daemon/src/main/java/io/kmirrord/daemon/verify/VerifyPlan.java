@@ -40,7 +40,7 @@ final class VerifyPlan {
 
     private static final Comparator<Due> ORDER = Comparator.comparing(
                     (Due due) -> !due.pass().problem().isEmpty())
-            .thenComparing(due -> due.before() == null ? 0 : due.before().atMs());
+            .thenComparingLong(due -> due.before() == null ? 0 : due.before().atMs());
 
     private VerifyPlan() {}
 

@@ -36,6 +36,7 @@ final class ControllerCallsTest {
     private final ControllerCalls calls =
             new ControllerCalls(bridge, new Backoff(Duration.ofMillis(1), Duration.ofMillis(2)));
 
+    @SuppressWarnings("ReferenceEquality") // Futures are distinguished by identity.
     @Test
     void tenThousandPartitionsThatStopTogetherNeedFewCalls() {
         List<CompletableFuture<Response.FenceAdvanced>> stops = new ArrayList<>();

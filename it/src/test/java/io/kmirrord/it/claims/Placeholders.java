@@ -4,6 +4,7 @@ package io.kmirrord.it.claims;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kmirrord.it.fixture.Console;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -36,7 +37,7 @@ record Placeholders(String printer, Console printed, Function<List<String>, Cons
                     line.set(at, words.get(at).substring(0, found.start()) + value);
                     lines.addAll(fill(line));
                 }
-                return lines;
+                return Collections.unmodifiableList(lines);
             }
         }
         return List.of(words);

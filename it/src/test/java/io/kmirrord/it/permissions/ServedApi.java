@@ -4,8 +4,9 @@ package io.kmirrord.it.permissions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.kmirrord.cli.io.Json;
 import io.kmirrord.testkit.compare.ApiSchemas;
 import io.kmirrord.testkit.process.JavaCommand;
@@ -148,9 +149,9 @@ final class ServedApi implements AutoCloseable {
     }
 
     private void validate(String request, Reply reply) {
-        assertThat(JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                        .getSchema(schemas.response(request, reply.status()))
-                        .validate(reply.body()))
+        assertThat(SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                        .getSchema(schemas.response(request, reply.status()).toString(), InputFormat.JSON)
+                        .validate(reply.body().toString(), InputFormat.JSON))
                 .as("%s: %s", request, reply)
                 .isEmpty();
     }

@@ -200,7 +200,7 @@ enum GrowthCase {
         }
     },
     PRODUCERS("producers", "producers in a partition", 10_000, 1) {
-        /** Without a follower, the response to an append has the high watermark, and the daemon requests no description. */
+        // Without a follower, the response to an append has the high watermark, and the daemon requests no description.
         @Override
         int replicas() {
             return 2;

@@ -47,6 +47,7 @@ record Journal(Console console, Path file, Results results) {
      *
      * @param cleanup stops the measured processes
      */
+    @SuppressWarnings("ReferenceEquality") // An unexplained exception is returned itself.
     void attempt(String what, Cleanup cleanup, Runnable measurement) {
         try {
             measurement.run();

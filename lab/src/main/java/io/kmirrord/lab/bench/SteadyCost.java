@@ -123,7 +123,7 @@ record SteadyCost(boolean quick) implements Benchmark {
                 while (contender.loadsDestination()
                         && rates.size() > 1
                         && IntStream.range(0, 2).allMatch(probe -> saturates(contender, flow, rates.get(0)))) {
-                    rates.remove(0);
+                    rates.remove(/* index */ 0);
                 }
             });
             return rates.get(0);

@@ -202,6 +202,7 @@ public final class Link implements AutoCloseable {
         healthy = inARow == 0;
     }
 
+    @SuppressWarnings("ReferenceEquality") // Only this attempt may clear the field.
     private void forget(CompletableFuture<Connection> attempt) {
         if (current == attempt) {
             current = null;

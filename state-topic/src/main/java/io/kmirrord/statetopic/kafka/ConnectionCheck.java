@@ -6,6 +6,7 @@ import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateTopicException.Reason;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -37,7 +38,7 @@ public final class ConnectionCheck {
                 problems.add(address + ": " + e.getMessage());
             }
         }
-        return problems;
+        return Collections.unmodifiableList(problems);
     }
 
     private static boolean fits(String spoken, String configured) {

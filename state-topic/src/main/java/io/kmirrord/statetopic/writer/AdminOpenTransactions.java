@@ -9,6 +9,7 @@ import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.kafka.ScopedAdmin;
 import io.kmirrord.statetopic.kafka.Transactions;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +43,7 @@ record AdminOpenTransactions(StateTopicConfig config) implements OpenTransaction
             describe(admin.client(), partitions)
                     .forEach((partition, state) ->
                             found.put(partition, open(state, producerId).isPresent()));
-            return found;
+            return Collections.unmodifiableMap(found);
         }
     }
 

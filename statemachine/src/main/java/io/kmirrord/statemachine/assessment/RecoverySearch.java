@@ -8,6 +8,7 @@ import io.kmirrord.statemachine.view.RecoveryPoint;
 import io.kmirrord.statemachine.view.RecoverySets;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,6 +93,6 @@ public final class RecoverySearch {
                 .or(() -> behind ? Optional.of(NOT_RECORDED) : Optional.empty())
                 .ifPresent(reason -> findings.add(
                         new Finding(FindingCode.OLD_RECOVERY_POINT, reason, 1, List.of(), coordinated.pointAgeMs())));
-        return findings;
+        return Collections.unmodifiableList(findings);
     }
 }

@@ -6,6 +6,7 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ final class SyncFindings {
                 findings.add(new Finding(FindingCode.SYNC_UNKNOWN, subject, 1, List.of(), -1));
             }
         });
-        return findings;
+        return Collections.unmodifiableList(findings);
     }
 
     static boolean isStale(long ageMs, Coordinated.Round round) {

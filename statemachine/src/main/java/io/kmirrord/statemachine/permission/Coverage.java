@@ -3,6 +3,7 @@ package io.kmirrord.statemachine.permission;
 
 import io.kmirrord.statemachine.settings.Names;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -55,7 +56,7 @@ public record Coverage(List<Resource> resources, boolean exact) {
             }
         }
         parts.add(pattern.substring(from));
-        return parts;
+        return Collections.unmodifiableList(parts);
     }
 
     /** Appends the characters with which every match starts, and returns the index of the rest of the pattern. */

@@ -71,6 +71,7 @@ public final class Svg {
         return text.replace("&", "&amp;").replace("<", "&lt;");
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // One private method does not justify a dependency on the annotation.
     private void add(String element, Object... values) {
         elements.append(String.format(Locale.ROOT, element, values)).append('\n');
     }

@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -66,7 +67,7 @@ record ObsoleteRecords(
         names.removeIf(name -> !isStopped(name));
         names.removeAll(drilled);
         definition.includes().forEach(names::remove);
-        return names;
+        return Collections.unmodifiableSet(names);
     }
 
     /** Returns the time of the last stop if all topics are stopped, or else a time in the infinite future. */

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.coordinator.requests;
 
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -45,7 +46,7 @@ final class QuietPeriod {
                 }
             });
         }
-        return written;
+        return Collections.unmodifiableSet(written);
     }
 
     /** Returns whether the last reading completed the period. */

@@ -26,6 +26,7 @@ import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -173,7 +174,7 @@ record RecordsLeft(
             SourceSurvey.Partition offsets = topic.partitions().get(number);
             (stopped ? stopped(partition, offsets) : mirroring(partition, offsets)).ifPresent(obstacles::add);
         }
-        return obstacles;
+        return Collections.unmodifiableList(obstacles);
     }
 
     private Obstacle skipped(SourceSurvey.Topic topic, Skipped why, boolean unmirrored) {

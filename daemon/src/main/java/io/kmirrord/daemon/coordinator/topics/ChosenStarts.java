@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.DaemonRequest.StartRequest;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -57,7 +58,7 @@ final class ChosenStarts {
             starts.computeIfAbsent(partition.topic(), name -> new HashMap<>())
                     .put(partition.partition(), first < 0 ? end : Math.min(first, end));
         });
-        return starts;
+        return Collections.unmodifiableMap(starts);
     }
 
     private static void requireNotCompacted(Map<String, ConfigAnswer> configs) {

@@ -19,6 +19,7 @@ import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +87,7 @@ record DiscoveryWrites(
                 create.add(topic);
             }
         }
-        return create;
+        return Collections.unmodifiableList(create);
     }
 
     private List<String> stop() {

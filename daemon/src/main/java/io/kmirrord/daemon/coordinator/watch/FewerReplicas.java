@@ -13,6 +13,7 @@ import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -74,7 +75,7 @@ public record FewerReplicas(MirrorCalls calls) implements PeriodicCheck.Work<Few
                 found.add(item(topic, replicas, onSource, Math.min(most, onSource)));
             }
         });
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     private Skipped item(String topic, int replicas, int onSource, int possible) {

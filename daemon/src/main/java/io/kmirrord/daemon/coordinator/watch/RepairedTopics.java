@@ -9,6 +9,7 @@ import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.LogStarts;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.ConfigDrift;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -51,7 +52,7 @@ public final class RepairedTopics {
                 .find(LostBeginnings.later(atRepair(here, declared), there, mirroring)).stream()
                         .filter(item -> SyncReason.isProblem(item.reason()))
                         .forEach(item -> complete.remove(item.name()));
-        return complete;
+        return Collections.unmodifiableSet(complete);
     }
 
     private LogStarts atRepair(LogStarts here, Map<String, DeclaredConfigs> declared) {

@@ -24,6 +24,7 @@ import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -125,7 +126,7 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
         replaced.forEach(topic -> written.remove(topic.topic()));
         List<Skipped> found = new ArrayList<>(unreplicated(facts, written));
         facts.ended().ifPresent(definition -> found.addAll(recreated(definition, replaced, listed)));
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /** A new topic that the destination has too came from the destination, after a failback. */

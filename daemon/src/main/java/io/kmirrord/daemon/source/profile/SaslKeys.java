@@ -3,6 +3,7 @@ package io.kmirrord.daemon.source.profile;
 
 import io.kmirrord.statemachine.settings.SettingsReader;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,7 +60,7 @@ record SaslKeys(SettingsReader keys, NamedFiles named) {
             case "GSSAPI" -> kerberos(properties);
             default -> password(mechanism, properties);
         }
-        return properties;
+        return Collections.unmodifiableMap(properties);
     }
 
     private static String mechanism(String text) {

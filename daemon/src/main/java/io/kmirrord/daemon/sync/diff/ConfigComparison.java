@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.view.ConfigOrigins;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -86,7 +87,7 @@ public final class ConfigComparison {
             }
             found.add(Difference.of(Subject.CONFIGS, name, shown.get(key), own.get(key), note.text(), note.intended()));
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /** Compares the defaults that topics inherit, with one difference for all topics that share it. */

@@ -8,6 +8,7 @@ import io.kmirrord.daemon.sync.groups.OffsetOrigins.Orphans;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.SyncedGroup.Origin;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ record DeletedOffsets(GroupType type, ClusterGroups source, ClusterGroups destin
         }
         Set<TopicPartition> missing = new HashSet<>(partitions);
         missing.removeAll(offsets.offsets().getOrDefault(group, Map.of()).keySet());
-        return missing;
+        return Collections.unmodifiableSet(missing);
     }
 
     /** Plans the removal of the offsets that only the sync wrote, and reports the rest. Sends no request if nothing is missing. */

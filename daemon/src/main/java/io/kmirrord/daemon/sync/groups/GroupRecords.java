@@ -41,7 +41,7 @@ final class GroupRecords {
     private static final int MOST_OWED = 1_000;
 
     private static final Comparator<CutOwed> IN_ORDER =
-            Comparator.comparing(CutOwed::group).thenComparing(CutOwed::partition);
+            Comparator.comparing(CutOwed::group).thenComparingInt(CutOwed::partition);
 
     private final GroupRound round;
     private final GroupFacts facts;

@@ -9,6 +9,7 @@ import io.kmirrord.statemachine.StopOffsets;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.SyncedGroup;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,7 @@ public record OffsetsLeft(
                 left.add(new Left(one.group(), topic, synced));
             }
         }));
-        return left;
+        return Collections.unmodifiableList(left);
     }
 
     /**

@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,7 +99,7 @@ final class StreamsCheck {
                             "replace them with the topics of a mirror without a prefix")
                     .ifPresent(warnings::add);
         });
-        return warnings;
+        return Collections.unmodifiableList(warnings);
     }
 
     /**

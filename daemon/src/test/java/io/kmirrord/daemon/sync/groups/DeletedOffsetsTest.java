@@ -106,7 +106,7 @@ final class DeletedOffsetsTest {
         assertThat(offsets("g")).isEmpty();
     }
 
-    private enum Use {
+    enum Use {
         COMMITS(site -> site.here.commit("g", A0, at(70, 3))),
         REWINDS(site -> site.here.commit("g", A0, at(20, 3))),
         HAS_MEMBERS(site -> site.here.kind("g", GroupList.Kind.ACTIVE)),
@@ -173,7 +173,7 @@ final class DeletedOffsetsTest {
         assertThat(offsets("moved")).isEmpty();
     }
 
-    private enum Doubt {
+    enum Doubt {
         INCOMPLETE_LISTING(site -> site.source.problem("no leader")),
         HIDDEN_GROUPS(site -> site.source.hide(".*")),
         GROUP_DENIED(site -> site.source.deny("g")),

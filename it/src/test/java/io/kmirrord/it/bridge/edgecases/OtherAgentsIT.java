@@ -77,11 +77,11 @@ final class OtherAgentsIT {
     }
 
     @Test
-    void theBridgeRunsOnJdk25() throws Exception {
+    void theBridgeRunsOnJdk17() throws Exception {
         Path jdk =
-                Jdks.find(25).orElseGet(() -> Assumptions.abort("No JDK 25 found: install one and set JAVA_HOME_25"));
+                Jdks.find(17).orElseGet(() -> Assumptions.abort("No JDK 17 found: install one and set JAVA_HOME_17"));
         BridgeCluster bridges =
-                BridgeCluster.start(CLUSTERS, "jdk25", KafkaCluster.builder().javaHome(jdk));
+                BridgeCluster.start(CLUSTERS, "jdk17", KafkaCluster.builder().javaHome(jdk));
         WorkingBridge.require(bridges);
         assertThat(bridges.kafka().node(NODE).logFile()).content().doesNotContain("io.kmirrord.bridge.shaded");
     }

@@ -14,6 +14,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -102,7 +103,7 @@ public final class CheckMain {
                 jars.add(jar.toUri().toURL());
             }
         }
-        return jars;
+        return Collections.unmodifiableList(jars);
     }
 
     /** Prints the verdicts and warnings first, because they decide whether the operator may restart the node. */

@@ -64,6 +64,7 @@ final class FenceSearch implements Runnable, InvocationHandler {
     }
 
     /** Acts as the metadata publisher; never throws an exception to the loader. */
+    @SuppressWarnings("ReferenceEquality") // This implements equals for the proxy.
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) {
         return switch (method.getName()) {

@@ -107,6 +107,7 @@ public final class ControllerMembers {
     }
 
     /** Handles the methods of Object, which a proxy forwards as well. */
+    @SuppressWarnings("ReferenceEquality") // This implements equals for the proxy.
     private static Object ofObject(Object proxy, String name, Method method, Object[] arguments) {
         if (method.getName().equals("hashCode")) {
             return System.identityHashCode(proxy);

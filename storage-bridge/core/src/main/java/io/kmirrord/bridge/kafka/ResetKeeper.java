@@ -32,6 +32,7 @@ final class ResetKeeper {
     }
 
     private record Done(WeakReference<UnifiedLog> log, int leaderEpoch, long generation, int stopEpoch) {
+        @SuppressWarnings("ReferenceEquality") // A reopened log is another object.
         boolean covers(UnifiedLog other, int epoch, FenceEntry fence) {
             return log.get() == other
                     && leaderEpoch == epoch

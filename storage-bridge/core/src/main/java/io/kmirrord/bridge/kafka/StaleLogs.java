@@ -99,6 +99,7 @@ final class StaleLogs {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // A reopened log is another object.
     private int goodSince(TopicPartition name, UnifiedLog log) {
         Good known = good.get(name);
         return known == null || known.log.get() != log ? KnownReplicas.TRUSTED : known.leaderEpoch;

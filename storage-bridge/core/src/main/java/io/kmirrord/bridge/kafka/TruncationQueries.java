@@ -77,7 +77,7 @@ public final class TruncationQueries {
             }
             queries.add(query);
         }
-        return queries;
+        return Collections.unmodifiableList(queries);
     }
 
     private static DescribeConfigsResponse unknown(List<TruncationQuery> queries, String reason) {

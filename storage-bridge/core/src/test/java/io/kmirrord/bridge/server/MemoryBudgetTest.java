@@ -36,7 +36,7 @@ class MemoryBudgetTest {
                     marks.add(i);
                 } else if (!lent.isEmpty()) {
                     int at = random.nextInt(lent.size());
-                    check(lent.get(at).buffer(), marks.remove(at));
+                    check(lent.get(at).buffer(), marks.remove(/* index */ at));
                     lent.remove(at).release();
                 }
                 assertThat(budget.inUseBytes()).isLessThanOrEqualTo(budget.committedBytes());

@@ -9,6 +9,7 @@ import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIds;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import org.apache.kafka.common.Uuid;
@@ -103,7 +104,7 @@ final class CreateTopicOp {
         records.addAll(KnownReplicaRecords.created(id, partitions));
         UsedEpochs.record(members, controller, request.topicId(), firstEpoch, records);
         records.addAll(unsetConfigs(created, request));
-        return records;
+        return Collections.unmodifiableList(records);
     }
 
     /**

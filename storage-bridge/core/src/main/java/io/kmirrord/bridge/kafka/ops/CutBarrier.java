@@ -136,6 +136,7 @@ final class CutBarrier {
      * @param known shows which replicas will truncate before they fetch; null if nothing is recorded
      * @param seen every remote replica, taken under the read lock
      */
+    @SuppressWarnings("ReferenceEquality") // Each fetch replaces the state, possibly with an equal one.
     Lagging lagging(@Nullable KnownReplicas known, List<Seen> seen) {
         followers.keySet().retainAll(seen.stream().map(Seen::nodeId).toList());
         Lagging lagging = new Lagging(new ArrayList<>(), new ArrayList<>());
@@ -163,6 +164,7 @@ final class CutBarrier {
         return lagging;
     }
 
+    @SuppressWarnings("ReferenceEquality") // Each fetch replaces the state, possibly with an equal one.
     private boolean passed(Progress progress, Seen now) {
         if (progress.last == progress.atCut || now.fetchOffset() < 0) {
             return false;

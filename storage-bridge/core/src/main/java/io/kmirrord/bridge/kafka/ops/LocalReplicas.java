@@ -40,6 +40,7 @@ final class LocalReplicas {
         return List.copyOf(local.values());
     }
 
+    @SuppressWarnings("ReferenceEquality") // Kafka reuses unchanged images, and equals would visit every partition.
     Change apply(MetadataImage image) {
         Change change = new Change(new ArrayList<>(), new ArrayList<>());
         Object topicsNow = image.topics();

@@ -43,6 +43,7 @@ final class PartitionSlot {
     }
 
     /** Returns true for the token that {@link #open} registered, while its leader epoch lasts. */
+    @SuppressWarnings("ReferenceEquality") // A recreated partition is another object.
     boolean accepts(Object of, int epoch, long shown) {
         return token != 0 && shown == token && partition == of && leaderEpoch == epoch;
     }

@@ -204,7 +204,7 @@ final class RpoGateTest {
                 replicated += stalled ? 0 : random.nextInt(acceptedMs.size() - replicated + 1);
                 inFlight.add(replicated);
             } else if (event < 65 && !inFlight.isEmpty()) {
-                int offset = inFlight.remove(random.nextInt(inFlight.size()));
+                int offset = inFlight.remove(/* index */ random.nextInt(inFlight.size()));
                 if (event < 60) {
                     confirm(offset, acceptedMs.size());
                 }
