@@ -48,6 +48,9 @@ final class LoginProblems {
         if (why.contains("subject alternative") || why.contains("No name matching")) {
             return "connect to the brokers with a host name that their certificates contain";
         }
+        if (why.contains("No appropriate protocol")) {
+            return "correct ssl.enabled.protocols and ssl.cipher.suites in {--command-config}: this Java has disabled all of them";
+        }
         return "correct ssl.keystore.location and ssl.truststore.location in {--command-config}";
     }
 }

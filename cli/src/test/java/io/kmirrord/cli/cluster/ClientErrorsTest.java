@@ -78,6 +78,9 @@ final class ClientErrorsTest {
                         "SSL handshake failed",
                         new SSLHandshakeException("No subject alternative names matching IP address 10.0.0.1 found"))))
                 .contains("host name that their certificates contain");
+        assertThat(remedyOf(new SslAuthenticationException(
+                        "SSL handshake failed", new SSLHandshakeException("No appropriate protocol"))))
+                .contains("ssl.enabled.protocols");
         assertThat(remedyOf(new StateTopicException(Reason.LOGIN_REFUSED, "a:1 speaks TLS")))
                 .contains("security.protocol");
     }

@@ -11,6 +11,7 @@ import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
@@ -39,9 +40,12 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     }
 
     private final X509ExtendedTrustManager jdk;
+    private final Consumer<SSLEngine> accepted;
 
-    CertificateCheck(X509ExtendedTrustManager jdk) {
+    /** @param accepted receives each engine whose peer has presented a valid certificate */
+    CertificateCheck(X509ExtendedTrustManager jdk, Consumer<SSLEngine> accepted) {
         this.jdk = jdk;
+        this.accepted = accepted;
     }
 
     @Override
@@ -54,6 +58,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
             boolean ofBroker = root(e) instanceof CertificateExpiredException || namesPeer(chain[0], authType, engine);
             throw new Refused(reason(chain, authType, engine.getPeerHost(), e), e, ofBroker);
         }
+        accepted.accept(engine);
     }
 
     /** The JDK has no public matcher of host names, but the name is all that it checks in a certificate that is its own trust anchor. */

@@ -67,7 +67,8 @@ public final class KafkaSecurity implements ChannelSecurity, AutoCloseable {
             return secured;
         }
         SslHandler handler = new SslHandler(engines.engine(peer.advertised()), steps.executor());
-        TlsFailures failures = new TlsFailures(peer, engines.ownCertificate());
+        TlsFailures failures =
+                new TlsFailures(peer, engines.ownCertificate(), () -> engines.hasValidPeer(handler.engine()));
         handler.handshakeFuture().addListener(done -> {
             if (done.isSuccess()) {
                 secured.complete(null);

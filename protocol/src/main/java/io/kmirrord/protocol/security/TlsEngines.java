@@ -5,7 +5,10 @@ import io.kmirrord.protocol.Endpoint;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.SecureRandom;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -21,17 +24,22 @@ import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the TLS engines of connections, from stores that kafka-clients read. Immutable, thread-safe. */
+/** Creates the TLS engines of connections, from stores that kafka-clients read. Thread-safe. */
 final class TlsEngines {
 
     private final SecuritySettings settings;
     private final SSLContext context;
     private final boolean ownCertificate;
 
-    private TlsEngines(SecuritySettings settings, SSLContext context, boolean ownCertificate) {
+    /** An engine forgets its peer's certificate when the handshake fails. */
+    private final Set<SSLEngine> withValidPeer =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+    private TlsEngines(SecuritySettings settings, @Nullable KeyStore keys, @Nullable KeyStore trusted)
+            throws GeneralSecurityException {
         this.settings = settings;
-        this.context = context;
-        this.ownCertificate = ownCertificate;
+        context = context(settings, keys, trusted, withValidPeer::add);
+        ownCertificate = keys != null;
     }
 
     /**
@@ -47,8 +55,7 @@ final class TlsEngines {
         DefaultSslEngineFactory stores = new DefaultSslEngineFactory();
         try {
             stores.configure(settings.values());
-            KeyStore keys = stores.keystore();
-            TlsEngines engines = new TlsEngines(settings, context(settings, keys, stores.truststore()), keys != null);
+            TlsEngines engines = new TlsEngines(settings, stores.keystore(), stores.truststore());
             // Unknown protocols and cipher suites are rejected here, not at the first connection.
             engines.engine(new Endpoint("localhost", 1));
             return engines;
@@ -71,7 +78,11 @@ final class TlsEngines {
         return text.toString();
     }
 
-    private static SSLContext context(SecuritySettings settings, @Nullable KeyStore keys, @Nullable KeyStore trusted)
+    private static SSLContext context(
+            SecuritySettings settings,
+            @Nullable KeyStore keys,
+            @Nullable KeyStore trusted,
+            Consumer<SSLEngine> accepted)
             throws GeneralSecurityException {
         String provider = settings.text(SslConfigs.SSL_PROVIDER_CONFIG);
         String protocol = settings.text(SslConfigs.SSL_PROTOCOL_CONFIG);
@@ -90,7 +101,7 @@ final class TlsEngines {
         TrustManager[] checks = factory.getTrustManagers();
         for (int i = 0; i < checks.length; i++) {
             if (checks[i] instanceof X509ExtendedTrustManager jdk) {
-                checks[i] = new CertificateCheck(jdk);
+                checks[i] = new CertificateCheck(jdk, accepted);
             }
         }
         String random = settings.text(SslConfigs.SSL_SECURE_RANDOM_IMPLEMENTATION_CONFIG);
@@ -108,6 +119,11 @@ final class TlsEngines {
     /** Returns whether a client certificate can be presented. */
     boolean ownCertificate() {
         return ownCertificate;
+    }
+
+    /** Returns whether the peer of an engine has presented a valid certificate, even if the handshake failed later. */
+    boolean hasValidPeer(SSLEngine engine) {
+        return withValidPeer.contains(engine);
     }
 
     /** An engine that accepts a peer of this name only, unless the settings switch the check off. */

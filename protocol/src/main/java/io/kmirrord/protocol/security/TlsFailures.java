@@ -9,6 +9,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
@@ -24,11 +25,16 @@ final class TlsFailures extends ChannelInboundHandlerAdapter {
 
     private final Peer peer;
     private final boolean ownCertificate;
+    private final BooleanSupplier validPeer;
 
-    /** @param ownCertificate whether a client certificate can be presented */
-    TlsFailures(Peer peer, boolean ownCertificate) {
+    /**
+     * @param ownCertificate whether a client certificate can be presented
+     * @param validPeer whether the broker has presented a valid certificate on this connection
+     */
+    TlsFailures(Peer peer, boolean ownCertificate, BooleanSupplier validPeer) {
         this.peer = peer;
         this.ownCertificate = ownCertificate;
+        this.validPeer = validPeer;
     }
 
     @Override
@@ -55,7 +61,14 @@ final class TlsFailures extends ChannelInboundHandlerAdapter {
                     ErrorCategory.RETRY, peer + " did not finish the TLS handshake: " + late.getMessage(), error);
         }
         SSLException ssl = find(SSLException.class, error);
-        Matcher alert = ALERT.matcher(ssl == null ? "" : String.valueOf(ssl.getMessage()));
+        String reason = ssl == null ? "" : String.valueOf(ssl.getMessage());
+        if (reason.contains("No appropriate protocol")) {
+            return unauthenticated(
+                    "TLS with " + peer + " failed: this Java has disabled all configured TLS versions or cipher suites;"
+                            + " correct ssl.enabled.protocols and ssl.cipher.suites",
+                    error);
+        }
+        Matcher alert = ALERT.matcher(reason);
         if (alert.find()) {
             return ofAlert(alert.group(1), error);
         }
@@ -69,6 +82,11 @@ final class TlsFailures extends ChannelInboundHandlerAdapter {
 
     private WireException ofAlert(String alert, Throwable error) {
         String refusal = peer + " rejected the TLS connection (alert " + alert + "): ";
+        // In TLS 1.2, Java 25 sends this alert for a missing client certificate. The broker's certificate shows that
+        // the version and the cipher suite were already negotiated.
+        if (alert.equals("handshake_failure") && validPeer.getAsBoolean()) {
+            return ofClientCertificate(refusal, error);
+        }
         return switch (alert) {
             case "bad_certificate",
                     "certificate_required",
@@ -77,14 +95,7 @@ final class TlsFailures extends ChannelInboundHandlerAdapter {
                     "certificate_revoked",
                     "unsupported_certificate",
                     "unknown_ca",
-                    "access_denied" ->
-                new BrokerTlsException(
-                        refusal
-                                + (ownCertificate
-                                        ? "the client certificate in ssl.keystore.location has expired, or the broker does not trust its"
-                                                + " authority"
-                                        : "it requires a client certificate; set ssl.keystore.location"),
-                        error);
+                    "access_denied" -> ofClientCertificate(refusal, error);
             case "handshake_failure", "protocol_version", "insufficient_security" ->
                 unauthenticated(
                         refusal
@@ -92,6 +103,13 @@ final class TlsFailures extends ChannelInboundHandlerAdapter {
                         error);
             default -> new WireException(ErrorCategory.RETRY, refusal + "check the broker's log", error);
         };
+    }
+
+    private WireException ofClientCertificate(String refusal, Throwable error) {
+        String remedy = ownCertificate
+                ? "the client certificate in ssl.keystore.location has expired, or the broker does not trust its authority"
+                : "it requires a client certificate; set ssl.keystore.location";
+        return new BrokerTlsException(refusal + remedy, error);
     }
 
     private static WireException unauthenticated(String message, Throwable error) {

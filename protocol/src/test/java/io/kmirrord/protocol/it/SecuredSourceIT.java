@@ -4,6 +4,7 @@ package io.kmirrord.protocol.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.protocol.AddressMap;
+import io.kmirrord.protocol.BrokerTlsException;
 import io.kmirrord.protocol.Endpoint;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.TopicSelection;
@@ -114,6 +115,7 @@ final class SecuredSourceIT {
         WireException refusal = refusal(client);
         assertThat(refusal.category()).isEqualTo(ErrorCategory.UNAUTHENTICATED);
         assertThat(refusal).hasMessageContaining("requires a client certificate; set ssl.keystore.location");
+        assertThat(BrokerTlsException.caused(refusal)).isTrue();
 
         IssuedCertificate own = authority.issue("client-" + version, "dns:client");
         client.put("ssl.keystore.type", "PEM");
@@ -128,6 +130,29 @@ final class SecuredSourceIT {
                 "ssl.keystore.location",
                 authority.issueExpired("late-" + version).keyStore().toString());
         assertThat(refusal(client)).hasMessageContaining("the client certificate in ssl.keystore.location has expired");
+
+        CertificateAuthority unknown =
+                CertificateAuthority.create(CLUSTERS.dir().resolve("unknown-" + version));
+        client.put(
+                "ssl.keystore.location",
+                unknown.issue("stranger", "dns:client").keyStore().toString());
+        assertThat(refusal(client)).hasMessageContaining("the broker does not trust its authority");
+    }
+
+    @Test
+    void aCipherSuiteThatTheBrokerCannotUseIsNotBlamedOnTheClientCertificate() throws Exception {
+        Map<String, Object> client = listeners.client(Listener.MUTUAL);
+        client.put("ssl.enabled.protocols", "TLSv1.2");
+        // The broker has no RSA key.
+        client.put("ssl.cipher.suites", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256");
+        assertThat(refusal(client)).hasMessageContaining("no TLS version or cipher suite in common");
+    }
+
+    @Test
+    void aVersionThatJavaHasDisabledIsNotBlamedOnTheListener() throws Exception {
+        Map<String, Object> client = listeners.client(Listener.TLS);
+        client.put("ssl.enabled.protocols", "TLSv1.1");
+        assertThat(refusal(client)).hasMessageContainingAll("this Java has disabled", "ssl.enabled.protocols");
     }
 
     @ParameterizedTest

@@ -31,7 +31,11 @@ final class TlsFailuresTest {
     private static final char[] PASSWORD = CertificateAuthority.PASSWORD.toCharArray();
 
     private static boolean showsBroker(Throwable error) {
-        return BrokerTlsException.caused(new TlsFailures(new Peer(1, ADDRESS, ADDRESS), true)
+        return showsBroker(error, false);
+    }
+
+    private static boolean showsBroker(Throwable error, boolean validPeer) {
+        return BrokerTlsException.caused(new TlsFailures(new Peer(1, ADDRESS, ADDRESS), true, () -> validPeer)
                 .explain(error)
                 .withMessage("lost"));
     }
@@ -41,6 +45,13 @@ final class TlsFailuresTest {
         assertThat(showsBroker(new SSLException("Received fatal alert: bad_certificate")))
                 .isTrue();
         assertThat(showsBroker(new NotSslRecordException("HTTP/1.1 503"))).isFalse();
+    }
+
+    @Test
+    void aHandshakeFailureShowsABrokerOnlyAfterItsCertificate() {
+        SSLException alert = new SSLException("(handshake_failure) Received fatal alert: handshake_failure");
+        assertThat(showsBroker(alert, true)).isTrue();
+        assertThat(showsBroker(alert, false)).isFalse();
     }
 
     @Test
@@ -67,7 +78,9 @@ final class TlsFailuresTest {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(
                 keys.getKeyManagers(),
-                new TrustManager[] {new CertificateCheck((X509ExtendedTrustManager) trust.getTrustManagers()[0])},
+                new TrustManager[] {
+                    new CertificateCheck((X509ExtendedTrustManager) trust.getTrustManagers()[0], engine -> {})
+                },
                 null);
         SSLEngine server = context.createSSLEngine();
         server.setUseClientMode(false);
