@@ -43,11 +43,11 @@ final class Prometheus implements AutoCloseable {
     private static final Pattern LABEL = Pattern.compile("\\{\\{(\\w+)}}");
 
     private final HttpClient client = HttpClient.newHttpClient();
-    private final String api;
+    private final String url;
     private final SupervisedProcess process;
 
     private Prometheus(String address, SupervisedProcess process) {
-        this.api = "http://" + address + "/api/v1/";
+        this.url = "http://" + address;
         this.process = process;
     }
 
@@ -59,7 +59,7 @@ final class Prometheus implements AutoCloseable {
     }
 
     /**
-     * Starts Prometheus, and waits until it responds.
+     * Starts Prometheus, and waits until it is ready.
      *
      * @param dir the directory for its data and log, which this method creates
      * @param daemon the address of the daemon's metrics
@@ -88,16 +88,16 @@ final class Prometheus implements AutoCloseable {
                 dir,
                 dir.resolve("prometheus.log")));
         Prometheus started = new Prometheus(address, process);
-        assertThat(Poll.until(SOON, started::answers))
-                .as("%s responds; see %s", process, process.logFile())
+        assertThat(Poll.until(SOON, started::isReady))
+                .as("%s is ready; see %s", process, process.logFile())
                 .isTrue();
         return started;
     }
 
-    private boolean answers() {
+    /** Prometheus listens before it has opened its storage, and meanwhile responds with 503. */
+    private boolean isReady() {
         try {
-            get("rules");
-            return true;
+            return send("/-/ready").statusCode() == 200;
         } catch (ConnectException e) {
             return false;
         } catch (IOException e) {
@@ -155,15 +155,17 @@ final class Prometheus implements AutoCloseable {
     }
 
     private JsonNode get(String path) throws IOException {
+        String body = send("/api/v1/" + path).body();
+        JsonNode response = JSON.readTree(body);
+        assertThat(response.path("status").asText()).as("%s: %s", path, body).isEqualTo("success");
+        return response.path("data");
+    }
+
+    private HttpResponse<String> send(String path) throws IOException {
         try {
-            HttpResponse<String> response = client.send(
-                    HttpRequest.newBuilder(URI.create(api + path)).timeout(SOON).build(),
+            return client.send(
+                    HttpRequest.newBuilder(URI.create(url + path)).timeout(SOON).build(),
                     HttpResponse.BodyHandlers.ofString());
-            JsonNode answer = JSON.readTree(response.body());
-            assertThat(answer.path("status").asText())
-                    .as("%s: %s", path, response.body())
-                    .isEqualTo("success");
-            return answer.path("data");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError(e);
