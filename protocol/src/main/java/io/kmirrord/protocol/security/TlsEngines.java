@@ -14,6 +14,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -56,9 +57,14 @@ final class TlsEngines {
         try {
             stores.configure(settings.values());
             TlsEngines engines = new TlsEngines(settings, stores.keystore(), stores.truststore());
-            // Unknown protocols and cipher suites are rejected here, not at the first connection.
-            engines.engine(new Endpoint("localhost", 1));
+            // Unknown and disabled protocols and cipher suites are rejected here, not at the first connection.
+            engines.engine(new Endpoint("localhost", 1)).beginHandshake();
             return engines;
+        } catch (SSLException e) {
+            throw new IllegalArgumentException(
+                    "the TLS settings cannot be used: " + reasons(e)
+                            + "; set ssl.enabled.protocols and ssl.cipher.suites to values that this Java has not disabled",
+                    e);
         } catch (KafkaException | GeneralSecurityException | IllegalArgumentException e) {
             throw new IllegalArgumentException("the TLS settings cannot be used: " + reasons(e), e);
         } finally {

@@ -61,14 +61,7 @@ final class TlsFailures extends ChannelInboundHandlerAdapter {
                     ErrorCategory.RETRY, peer + " did not finish the TLS handshake: " + late.getMessage(), error);
         }
         SSLException ssl = find(SSLException.class, error);
-        String reason = ssl == null ? "" : String.valueOf(ssl.getMessage());
-        if (reason.contains("No appropriate protocol")) {
-            return unauthenticated(
-                    "TLS with " + peer + " failed: this Java has disabled all configured TLS versions or cipher suites;"
-                            + " correct ssl.enabled.protocols and ssl.cipher.suites",
-                    error);
-        }
-        Matcher alert = ALERT.matcher(reason);
+        Matcher alert = ALERT.matcher(ssl == null ? "" : String.valueOf(ssl.getMessage()));
         if (alert.find()) {
             return ofAlert(alert.group(1), error);
         }

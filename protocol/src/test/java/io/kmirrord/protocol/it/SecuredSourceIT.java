@@ -148,13 +148,6 @@ final class SecuredSourceIT {
         assertThat(refusal(client)).hasMessageContaining("no TLS version or cipher suite in common");
     }
 
-    @Test
-    void aVersionThatJavaHasDisabledIsNotBlamedOnTheListener() throws Exception {
-        Map<String, Object> client = listeners.client(Listener.TLS);
-        client.put("ssl.enabled.protocols", "TLSv1.1");
-        assertThat(refusal(client)).hasMessageContainingAll("this Java has disabled", "ssl.enabled.protocols");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"PLAIN", "SCRAM-SHA-256"})
     void aWrongPasswordIsReported(String mechanism) throws Exception {

@@ -59,6 +59,8 @@ final class KafkaSecurityTest {
                 "security.protocol=SSL,ssl.truststore.location=/no/such/file,ssl.truststore.type=PEM|/no/such/file",
                 "security.protocol=SSL,ssl.keystore.location=/no/such/file|key store password is not specified",
                 "security.protocol=SSL,ssl.enabled.protocols=TLSv1.9|TLSv1.9",
+                "security.protocol=SSL,ssl.enabled.protocols=TLSv1.1|that this Java has not disabled",
+                "security.protocol=SSL,ssl.enabled.protocols=TLSv1.3,ssl.cipher.suites=TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256|ssl.cipher.suites",
                 "security.protocol=SSL,ssl.engine.factory.class=java.lang.Object|ssl.engine.factory.class",
             })
     void aWrongSettingIsNamed(String settings, String named) {
