@@ -3,7 +3,6 @@ package io.kmirrord.daemon.partition;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -11,21 +10,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the requests in flight that make work for Kafka's own replica fetchers (decision 0020). A fetcher handles all partitions of a
  * response before it fetches again, while the producers of other topics wait. Thread-safe; does not block.
  */
 final class Turns {
-    /** The latest requests, oldest first. A new one waits for the oldest. Guarded by this. */
-    private final Queue<CompletableFuture<?>> latest;
-
     private final Duration longest;
     private final Map<MirrorPartition, CompletableFuture<Void>> turns = new ConcurrentHashMap<>();
+    /** Oldest first. Guarded by this. */
+    private final Queue<Queued> queue = new ArrayDeque<>();
+    /** How many more requests may be in flight. Guarded by this. */
+    private int free;
 
-    /** @param longest after this time in flight, a request no longer delays the next */
+    private record Queued(MirrorPartition partition, CompletableFuture<Void> turn, CompletableFuture<?> result) {}
+
+    /** @param longest after this time in flight, a request no longer counts */
     Turns(int atOnce, Duration longest) {
-        latest = new ArrayDeque<>(Collections.nCopies(atOnce, CompletableFuture.completedFuture(true)));
+        free = atOnce;
         this.longest = longest;
     }
 
@@ -40,17 +43,46 @@ final class Turns {
     }
 
     /** Sends a request in its turn. A partition has one at a time. {@code send} must not block. */
-    synchronized <T> CompletableFuture<T> send(MirrorPartition partition, Supplier<CompletableFuture<T>> send) {
+    <T> CompletableFuture<T> send(MirrorPartition partition, Supplier<CompletableFuture<T>> send) {
         CompletableFuture<Void> turn = new CompletableFuture<>();
-        turns.put(partition, turn);
         CompletableFuture<T> result = turn.thenCompose(due -> send.get());
-        // The predecessor's failure goes to its own caller.
-        latest.add(latest.remove()
-                .handle((response, problem) -> {
-                    turns.remove(partition, turn);
-                    return turn.complete(null);
-                })
-                .thenCompose(reached -> result.copy().orTimeout(longest.toMillis(), TimeUnit.MILLISECONDS)));
+        turns.put(partition, turn);
+        synchronized (this) {
+            queue.add(new Queued(partition, turn, result));
+        }
+        sendQueued();
         return result;
+    }
+
+    private void sendQueued() {
+        for (Queued next = takeTurn(); next != null; next = takeTurn()) {
+            turns.remove(next.partition(), next.turn());
+            next.turn().complete(null);
+            if (next.result().isDone()) {
+                // A callback would recurse once for each of thousands of withdrawn requests.
+                endTurn();
+            } else {
+                // A failure goes to the request's own caller.
+                CompletableFuture<?> unused = next.result()
+                        .copy()
+                        .orTimeout(longest.toMillis(), TimeUnit.MILLISECONDS)
+                        .whenComplete((response, problem) -> {
+                            endTurn();
+                            sendQueued();
+                        });
+            }
+        }
+    }
+
+    private synchronized @Nullable Queued takeTurn() {
+        if (free == 0 || queue.isEmpty()) {
+            return null;
+        }
+        free--;
+        return queue.remove();
+    }
+
+    private synchronized void endTurn() {
+        free++;
     }
 }

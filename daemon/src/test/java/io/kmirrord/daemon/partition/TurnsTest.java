@@ -49,6 +49,29 @@ final class TurnsTest {
     }
 
     @Test
+    void requestsThatAreStuckDelayNoOtherWhileOneTurnIsFree() {
+        List<CompletableFuture<String>> results = raise(5 * AT_ONCE);
+
+        for (int number = AT_ONCE - 1; number < results.size(); number++) {
+            assertThat(sent).hasSize(number + 1);
+            sent.get(number).complete("raised");
+        }
+
+        assertThat(results).filteredOn(result -> !result.isDone()).isEqualTo(results.subList(0, AT_ONCE - 1));
+    }
+
+    @Test
+    void theLastRequestIsSentAfterTenThousandWithdrawnOnes() {
+        List<CompletableFuture<String>> results = raise(AT_ONCE + 10_001);
+        IntStream.range(AT_ONCE, results.size() - 1).forEach(number -> changes.withdraw(partition(number)));
+
+        sent.get(0).complete("first");
+        sent.get(AT_ONCE).complete("last");
+
+        assertThat(results.get(results.size() - 1)).isCompletedWithValue("last");
+    }
+
+    @Test
     void requestsThatAreStuckDelayTheOthersOnlyUntilTheirLimit() {
         changes = new Turns(AT_ONCE, Duration.ofMillis(1));
 
@@ -79,6 +102,6 @@ final class TurnsTest {
         sent.get(AT_ONCE).complete("next");
 
         assertThat(results.get(AT_ONCE)).isCompletedExceptionally();
-        assertThat(results.get(2 * AT_ONCE)).isCompletedWithValue("next");
+        assertThat(results.get(AT_ONCE + 1)).isCompletedWithValue("next");
     }
 }
