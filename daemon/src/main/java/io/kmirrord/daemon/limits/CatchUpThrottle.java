@@ -55,14 +55,15 @@ final class CatchUpThrottle {
      * @param squaredMs the sum of their squared latencies
      * @param bytes fetched by catch-ups beyond their allowances
      * @param paidBytes fetched by catch-ups within their allowances, which count towards the share
+     * @param committedBytes of all catch-ups, which the in-sync replicas have received
      * @return the new limit of catch-ups, in bytes per second; 0: no limit
      */
-    long next(double seconds, long requests, long squaredMs, long bytes, long paidBytes) {
+    long next(double seconds, long requests, long squaredMs, long bytes, long paidBytes, long committedBytes) {
         double speed = bytes / seconds;
         paidSpeed += NEWEST_OF_USUAL * (paidBytes / seconds - paidSpeed);
         boolean wasLifted = unthrottled.isMeasuring();
         double ms = Math.sqrt((double) Math.max(0, squaredMs) / Math.max(1, requests)) + ROUNDING_MS;
-        unthrottled.observe(speed, paidBytes / seconds, limit, ms);
+        unthrottled.observe(speed, committedBytes / seconds, limit, ms);
         if (unthrottled.isMeasuring()) {
             return 0;
         }

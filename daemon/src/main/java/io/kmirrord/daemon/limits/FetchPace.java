@@ -34,6 +34,7 @@ public final class FetchPace {
     private long requested;
     private long catchUpBytes;
     private long paidBytes;
+    private long committedBytes;
     private boolean ticking;
     private long reviewedNanos;
 
@@ -101,6 +102,11 @@ public final class FetchPace {
     /** Returns the bytes that catch-ups have fetched so far within their allowances. */
     public synchronized long paidBytes() {
         return paidBytes;
+    }
+
+    /** Returns the bytes of catch-ups that the high watermarks have passed so far. */
+    public synchronized long committedBytes() {
+        return committedBytes;
     }
 
     /** Returns the current state of the limits. */
@@ -233,6 +239,13 @@ public final class FetchPace {
         public void spent(long bytes, boolean farBehind, Allowance allowance) {
             synchronized (FetchPace.this) {
                 spend(bytes, farBehind, farBehind && !allowance.correct(bytes));
+            }
+        }
+
+        /** Counts bytes that the high watermark of a partition with a large backlog has passed. */
+        public void committed(long bytes) {
+            synchronized (FetchPace.this) {
+                committedBytes += bytes;
             }
         }
 

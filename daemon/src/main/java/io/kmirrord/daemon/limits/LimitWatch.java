@@ -34,7 +34,8 @@ public final class LimitWatch implements AutoCloseable {
     private CatchUpThrottle care = new CatchUpThrottle();
     private @Nullable Reading last;
 
-    private record Reading(long nanos, Response.ProduceTimes times, long catchUpBytes, long paidBytes) {
+    private record Reading(
+            long nanos, Response.ProduceTimes times, long catchUpBytes, long paidBytes, long committedBytes) {
         private long requests() {
             return times.requests();
         }
@@ -112,8 +113,9 @@ public final class LimitWatch implements AutoCloseable {
 
     private void follow(Response.@Nullable ProduceTimes times) {
         Reading before = last;
-        Reading now =
-                times == null ? null : new Reading(System.nanoTime(), times, pace.catchUpBytes(), pace.paidBytes());
+        Reading now = times == null
+                ? null
+                : new Reading(System.nanoTime(), times, pace.catchUpBytes(), pace.paidBytes(), pace.committedBytes());
         last = now;
         if (before == null || now == null || now.requests() < before.requests()) {
             care = new CatchUpThrottle();
@@ -125,7 +127,8 @@ public final class LimitWatch implements AutoCloseable {
                 now.requests() - before.requests(),
                 now.times.squaredMs() - before.times.squaredMs(),
                 now.catchUpBytes - before.catchUpBytes,
-                now.paidBytes - before.paidBytes));
+                now.paidBytes - before.paidBytes,
+                now.committedBytes - before.committedBytes));
     }
 
     @Override

@@ -5,14 +5,15 @@ package io.kmirrord.daemon.limits;
  * Measures the throughput that catch-ups reach without yielding, by lifting their limit for a few seconds. That delays producers, so it
  * is rare, and it happens only after the limit has held a catch-up back for some time. The page cache can absorb those seconds, and even
  * a share of the result then saturates the disk. A measurement is therefore repeated once if producers become as slow as they were without
- * a limit. No clock, no I/O; not thread-safe.
+ * a limit. Only committed bytes count, because each partition's leader can run {@code append.unreplicated.max.bytes} ahead of its followers.
+ * No clock, no I/O; not thread-safe.
  */
 final class UnthrottledRate {
     /** Longer than the limit of a harmless catch-up needs to grow out of its way. */
     static final int HELD_SECONDS = 10;
 
     static final int MEASURED_SECONDS = 4;
-    /** At first, the leader appends faster than its followers replicate. */
+    /** At first, the leader's appends take resources that its followers have later. */
     private static final int IGNORED_SECONDS = 2;
     /** Keeps the measurements, and the followers' lag after them, below one percent of the time. */
     static final int VALID_SECONDS = 1_200;
@@ -36,12 +37,12 @@ final class UnthrottledRate {
     /**
      * Takes the last second's figures, in bytes per second.
      *
-     * @param speed of catch-ups beyond their allowances
-     * @param paid within their allowances
+     * @param speed of the fetches of catch-ups beyond their allowances
+     * @param committed by all catch-ups
      * @param limit of {@code speed}; 0 means none
      * @param ms the latency of produce requests
      */
-    void observe(double speed, double paid, double limit, double ms) {
+    void observe(double speed, double committed, double limit, double ms) {
         ageSeconds = Math.min(VALID_SECONDS, ageSeconds + 1);
         if (speed <= 0) {
             measuring = false;
@@ -49,13 +50,13 @@ final class UnthrottledRate {
             // An old rate would let the next catch-up start faster than the machine may allow by then.
             bytesPerSecond = isMeasured() ? bytesPerSecond : 0;
         } else if (measuring) {
-            measure(speed + paid, ms);
+            measure(committed, ms);
         } else if (isMeasured()) {
             heldSeconds = limit > 0 && ms >= repeatingMs ? heldSeconds + 1 : Math.max(0, heldSeconds - 1);
             measureIf(heldSeconds >= HELD_SECONDS);
         } else {
             // Until the measurement, what a catch-up has reached is the best estimate.
-            bytesPerSecond = Math.max(bytesPerSecond * DECAY, speed + paid);
+            bytesPerSecond = Math.max(bytesPerSecond * DECAY, committed);
             measureIf(limit > 0 && speed >= NEAR_THE_LIMIT * limit && ++heldSeconds >= HELD_SECONDS);
         }
     }
@@ -74,11 +75,14 @@ final class UnthrottledRate {
             highestMs = Math.max(highestMs, ms);
         }
         if (measuredSeconds == MEASURED_SECONDS) {
-            bytesPerSecond = highestSpeed;
-            repeatingMs = isMeasured() ? Double.POSITIVE_INFINITY : AS_SLOW * highestMs;
             measuring = false;
             heldSeconds = 0;
-            ageSeconds = 0;
+            // A follower that has stopped fetching commits nothing until it leaves the ISR.
+            if (highestSpeed > 0) {
+                bytesPerSecond = highestSpeed;
+                repeatingMs = isMeasured() ? Double.POSITIVE_INFINITY : AS_SLOW * highestMs;
+                ageSeconds = 0;
+            }
         }
     }
 

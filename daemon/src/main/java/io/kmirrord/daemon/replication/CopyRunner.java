@@ -244,6 +244,9 @@ public final class CopyRunner {
             }
             boolean committed = before != null
                     && progress.log().highWatermark() > before.log().highWatermark();
+            if (before != null && committed) {
+                copies.committed(before.bytesAhead() - progress.bytesAhead(), before.bytesAhead() + bytesBehind());
+            }
             if (committed || event instanceof CopyEvent.Appended) {
                 copies.advanced(this, progress, committed);
             }

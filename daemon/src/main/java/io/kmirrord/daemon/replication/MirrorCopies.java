@@ -188,6 +188,13 @@ public final class MirrorCopies implements AutoCloseable {
         }
     }
 
+    /** Counts bytes that a high watermark has passed, if it lagged as far behind the source as in a catch-up. */
+    void committed(long bytes, long behind) {
+        if (isFarBehind(behind)) {
+            settings.pace().committed(bytes);
+        }
+    }
+
     /** Requests the local high watermarks that no append will report. The future completes when the request has ended, and never fails. */
     public CompletableFuture<Void> refreshHighWatermarks() {
         highWatermarks.poll();

@@ -19,6 +19,9 @@ final class CatchUpThrottleTest {
     /** Above this throughput, produce latency increases. */
     private double harmful = 120 * MB;
 
+    /** The throughput of the followers. Each of many partitions can run ahead of them, so it does not slow down the fetches. */
+    private double followers = Double.POSITIVE_INFINITY;
+
     private double alone = 2;
     /** The random variation of each second's request latency, as from other load on the machine. */
     private double chance = 0.1;
@@ -33,7 +36,8 @@ final class CatchUpThrottleTest {
         for (int second = 0; second < seconds; second++) {
             speed = limit == 0 ? possible : Math.min((double) limit, possible);
             double mean = alone * Math.max(1, speed / harmful) * Math.exp(chance * random.nextGaussian());
-            limit = care.next(1, requests, Math.round(requests * mean * mean), Math.round(speed), 0);
+            long committed = Math.round(Math.min(speed, followers));
+            limit = care.next(1, requests, Math.round(requests * mean * mean), Math.round(speed), 0, committed);
             sum += speed;
         }
         return sum / seconds;
@@ -161,6 +165,39 @@ final class CatchUpThrottleTest {
     @Test
     void aLeaderThatRunsAheadOfItsFollowersDoesNotRaiseTheShare() {
         measureAt(600 * MB, 350 * MB, 200 * MB, 200 * MB);
+
+        assertThat(run(60)).isEqualTo(CatchUpThrottle.LEAST_SHARE * possible);
+    }
+
+    @Test
+    void aLeaderThatStaysAheadOfItsFollowersDoesNotRaiseTheShare() {
+        followers = 200 * MB;
+        measureAt(600 * MB, 600 * MB, 600 * MB, 600 * MB);
+
+        assertThat(run(60)).isEqualTo(CatchUpThrottle.LEAST_SHARE * followers);
+    }
+
+    @Test
+    void aLeaderThatRanAheadBeforeTheProducersArrivedDoesNotRaiseTheShare() {
+        harmful = MB;
+        followers = 200 * MB;
+        possible = 600 * MB;
+        requests = 0;
+        run(3);
+        requests = 500;
+        run(1);
+
+        assertThat(run(5)).isLessThanOrEqualTo(CatchUpThrottle.LEAST_SHARE * followers);
+    }
+
+    @Test
+    void aMeasurementDuringWhichAFollowerIsFrozenIsRepeated() {
+        measureAt();
+        followers = 0;
+        run(UnthrottledRate.MEASURED_SECONDS);
+        followers = Double.POSITIVE_INFINITY;
+
+        run(UnthrottledRate.HELD_SECONDS + UnthrottledRate.MEASURED_SECONDS);
 
         assertThat(run(60)).isEqualTo(CatchUpThrottle.LEAST_SHARE * possible);
     }

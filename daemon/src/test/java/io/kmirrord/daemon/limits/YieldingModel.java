@@ -102,7 +102,8 @@ final class YieldingModel {
             catchUpBytes += bytes;
             long paid = pace.paidBytes() - paidBytes;
             paidBytes += paid;
-            long limit = throttle.next(1, REQUESTS_PER_SECOND, Math.round(REQUESTS_PER_SECOND * ms * ms), bytes, paid);
+            long limit = throttle.next(
+                    1, REQUESTS_PER_SECOND, Math.round(REQUESTS_PER_SECOND * ms * ms), bytes, paid, bytes + paid);
             pace.limitCatchUp(yields ? limit : 0);
             if (reachable) {
                 partitions.forEach(Partition::poll);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.limits.Retention;
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -47,5 +48,25 @@ final class YieldingReplicationTest extends CopyFixture {
 
         await(() -> bridge.log(P0).end() == 2 * END);
         assertThat(pace.status().catchUpBytesPerSecond()).isOne();
+    }
+
+    @Test
+    void aCatchUpCountsAsCommittedOnlyWhenTheFollowersHaveIt() {
+        fill(P0, 0, 1, 3);
+        view(ID, 3);
+        led(P0, 13);
+        await(() -> bridge.log(P0).end() == 5);
+        synchronized (bridge) {
+            bridge.log(P0).lag(500);
+        }
+        int backlog = fill(P0, 5, 100, 3).length;
+        await(() -> bridge.log(P0).end() == 505);
+        assertThat(pace.committedBytes()).isZero();
+
+        synchronized (bridge) {
+            bridge.log(P0).lag(0);
+        }
+
+        await(() -> pace.committedBytes() == backlog);
     }
 }
