@@ -90,9 +90,15 @@ final class ClassArchive {
                         > RECORDING.toMillis();
     }
 
-    private static void build(Path java, String classPath, String record, Path archive, Path dir) throws IOException {
+    /** Builds the archive from the text that {@code -XX:DumpLoadedClassList} has recorded. */
+    static void build(Path java, String classPath, String record, Path archive, Path dir) throws IOException {
         // The recording process may still run, or was killed in the middle of a line.
-        Path list = Files.writeString(dir.resolve("list"), record.substring(0, record.lastIndexOf('\n') + 1));
+        Stream<String> lines = record.substring(0, record.lastIndexOf('\n') + 1).lines();
+        // JDK 25 records the classes of other class loaders, such as the bridge's, with their source.
+        // The dump fails if their supertypes are not among the libraries.
+        Path list = Files.write(
+                dir.resolve("list"),
+                lines.filter(line -> !line.contains(" source: ")).toList());
         Path draft = dir.resolve("draft.jsa");
         Path log = dir.resolve("dump.log");
         List<String> command = List.of(
