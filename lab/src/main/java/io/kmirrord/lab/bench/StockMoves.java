@@ -62,6 +62,8 @@ record StockMoves(Run run, Side side, Topics topics, WideTopics wide) {
         elect(side.admin());
         reorder(partition ->
                 Stream.concat(Stream.of(behind.id()), others.stream()).toList());
+        // A former leader that lags would accept the first acks=1 write and then truncate it.
+        BROKERS.forEach(this::awaitMetadata);
 
         long startNanos;
         long common;
@@ -79,6 +81,7 @@ record StockMoves(Run run, Side side, Topics topics, WideTopics wide) {
                 Topics.await("two replicas have the tail", () -> bytes(others.get(0)) == bytes(others.get(1)));
                 startNanos = System.nanoTime();
                 elect(running);
+                // A former leader must know of the election before the suspended broker can fetch its tail.
                 others.forEach(this::awaitMetadata);
             } finally {
                 behind.resume();
@@ -135,7 +138,7 @@ record StockMoves(Run run, Side side, Topics topics, WideTopics wide) {
         return topics.bytes(wide.topics().get(0), List.of(broker));
     }
 
-    /** A former leader must know of the election before the suspended broker can fetch its tail. Brokers apply the metadata in order. */
+    /** Waits until a broker has applied the last election. Brokers apply the metadata in order. */
     private void awaitMetadata(int broker) {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker));
         ConfigEntry harmless =
