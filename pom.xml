@@ -33,11 +33,7 @@
 
   <!-- Every version of the build stands here and nowhere else. -->
   <properties>
-    <!--
-      The build needs JDK 25, but the bridge runs in the broker's JVM, and the daemon on its host. Kafka 4 supports Java 17 there.
-      The tests have the same release, so that they can run on each supported Java.
-    -->
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-12-01T00:00:00Z</project.build.outputTimestamp>
 

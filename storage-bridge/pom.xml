@@ -11,6 +11,8 @@
   <name>kmirrord :: storage-bridge</name>
   <packaging>pom</packaging>
   <properties>
+    <!-- The bridge runs in the broker's JVM, and Kafka 4 supports Java 17. -->
+    <maven.compiler.release>17</maven.compiler.release>
     <slf4j.version>${slf4j.broker.version}</slf4j.version>
   </properties>
   <modules>

@@ -9,37 +9,23 @@ interface AligningCells extends LedCells, Aligner.Owner {
     Step align(Event event, Function<Aligner, Step> job);
 
     @Override
-    default Step logDescribed(Event.LogDescribed event) {
-        return align(event, aligner -> aligner.logDescribed(event));
+    default Step on(Event event) {
+        return switch (event) {
+            case Event.LogDescribed it -> align(it, aligner -> aligner.logDescribed(it));
+            case Event.EpochAnswered it -> align(it, aligner -> aligner.epochAnswered(it));
+            case Event.CutMeasured it -> align(it, aligner -> aligner.cutMeasured(it));
+            case Event.Salvaged it -> align(it, aligner -> aligner.salvaged(it));
+            case Event.CutDone it -> align(it, aligner -> aligner.cutDone(it));
+            case Event.BarrierReached it -> align(it, aligner -> aligner.barrierReached(it));
+            case Event.TailCompared it -> align(it, aligner -> aligner.tailCompared(it));
+            default -> LedCells.super.on(event);
+        };
     }
 
-    @Override
-    default Step epochAnswered(Event.EpochAnswered event) {
-        return align(event, aligner -> aligner.epochAnswered(event));
-    }
 
-    @Override
-    default Step cutMeasured(Event.CutMeasured event) {
-        return align(event, aligner -> aligner.cutMeasured(event));
-    }
 
-    @Override
-    default Step salvaged(Event.Salvaged event) {
-        return align(event, aligner -> aligner.salvaged(event));
-    }
 
-    @Override
-    default Step cutDone(Event.CutDone event) {
-        return align(event, aligner -> aligner.cutDone(event));
-    }
 
-    @Override
-    default Step barrierReached(Event.BarrierReached event) {
-        return align(event, aligner -> aligner.barrierReached(event));
-    }
 
-    @Override
-    default Step tailCompared(Event.TailCompared event) {
-        return align(event, aligner -> aligner.tailCompared(event));
-    }
+
 }

@@ -9,7 +9,11 @@ record EpochFencingCells(PartitionState.EpochFencing state, Now now) implements 
     }
 
     @Override
-    public Step epochRaised(Event.EpochRaised event) {
-        return Step.ignore(state, "the leadership that the raise makes ends this state");
+    public Step on(Event event) {
+        return switch (event) {
+            case Event.EpochRaised _ -> Step.ignore(state, "the leadership that the raise makes ends this state");
+            default -> LedCells.super.on(event);
+        };
     }
+
 }

@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
 /** Something that happened to a partition. A value; immutable. */
 public sealed interface Event {
 
-    <R> R accept(EventHandler<R> handler);
-
     /** A result, or a report of a running effect. Dropped unless its id is the expected one. */
     sealed interface Result extends Event {
         EffectId id();
@@ -29,35 +27,15 @@ public sealed interface Event {
             Settings settings,
             @Nullable Recorded recorded,
             @Nullable FenceSeen fence)
-            implements Event {
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.leadershipGained(this);
-        }
-    }
+            implements Event {}
 
     /** Another broker is the leader, or the bridge is unreachable. */
-    record LeadershipLost() implements Event {
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.leadershipLost(this);
-        }
-    }
+    record LeadershipLost() implements Event {}
 
     /** The view shows a changed desired state or changed settings. An operator recovers a FAILED partition with a newer desired state. */
-    record DesiredStateChanged(DesiredState desired, Settings settings) implements Event {
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.desiredStateChanged(this);
-        }
-    }
+    record DesiredStateChanged(DesiredState desired, Settings settings) implements Event {}
 
-    record RetryDue(EffectId id) implements Result {
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.retryDue(this);
-        }
-    }
+    record RetryDue(EffectId id) implements Result {}
 
     /**
      * The source responded.
@@ -74,27 +52,12 @@ public sealed interface Event {
             int sourceLeaderEpoch,
             long sourceLogStart,
             long sourceLogEnd)
-            implements Result {
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.positionRead(this);
-        }
-    }
+            implements Result {}
 
     /** The fence is in force on this broker. {@code stopEpoch} is -1 unless it was to be decided. */
-    record FencePut(EffectId id, int stopEpoch) implements Result {
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.fencePut(this);
-        }
-    }
+    record FencePut(EffectId id, int stopEpoch) implements Result {}
 
-    record LogDescribed(EffectId id, LocalLog log) implements Result {
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.logDescribed(this);
-        }
-    }
+    record LogDescribed(EffectId id, LocalLog log) implements Result {}
 
     /**
      * The source's largest epoch not above the requested one, and its end offset; (-1, -1) if it has none.
@@ -104,11 +67,6 @@ public sealed interface Event {
     record EpochAnswered(EffectId id, int epoch, long endOffset, boolean compacted) implements Result {
         public EpochAnswered(EffectId id, int epoch, long endOffset) {
             this(id, epoch, endOffset, false);
-        }
-
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.epochAnswered(this);
         }
     }
 
@@ -132,11 +90,6 @@ public sealed interface Event {
         public CutMeasured(EffectId id, long bytes, int nextEpoch) {
             this(id, bytes, nextEpoch, 0, "");
         }
-
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.cutMeasured(this);
-        }
     }
 
     /**
@@ -146,26 +99,11 @@ public sealed interface Event {
      * @param records that were saved, transaction markers included
      * @param bytes that were saved; 0 if there was nothing
      */
-    record Salvaged(EffectId id, long savedTo, long records, long bytes) implements Result {
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.salvaged(this);
-        }
-    }
+    record Salvaged(EffectId id, long savedTo, long records, long bytes) implements Result {}
 
-    record CutDone(EffectId id, long leo) implements Result {
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.cutDone(this);
-        }
-    }
+    record CutDone(EffectId id, long leo) implements Result {}
 
-    record BarrierReached(EffectId id) implements Result {
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.barrierReached(this);
-        }
-    }
+    record BarrierReached(EffectId id) implements Result {}
 
     /**
      * The logs were compared.
@@ -177,27 +115,12 @@ public sealed interface Event {
         public TailCompared(EffectId id, Tail tail) {
             this(id, tail, -1);
         }
-
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.tailCompared(this);
-        }
     }
 
     /** The controller wrote the epoch; the resulting leadership arrives as {@link LeadershipGained}. */
-    record EpochRaised(EffectId id) implements Result {
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.epochRaised(this);
-        }
-    }
+    record EpochRaised(EffectId id) implements Result {}
 
-    record FetcherStopped(EffectId id) implements Result {
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.fetcherStopped(this);
-        }
-    }
+    record FetcherStopped(EffectId id) implements Result {}
 
     /** HW = LEO. {@code lastEpoch} is the newest of the epoch cache, -1 if it is empty. */
     record HighWatermarkReached(EffectId id, long leo, int lastEpoch, String lastBatch) implements Result {
@@ -205,45 +128,20 @@ public sealed interface Event {
         public HighWatermarkReached(EffectId id, long leo, int lastEpoch) {
             this(id, leo, lastEpoch, "");
         }
-
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.highWatermarkReached(this);
-        }
     }
 
-    record OpenAborted(EffectId id) implements Result {
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.openAborted(this);
-        }
-    }
+    record OpenAborted(EffectId id) implements Result {}
 
     /** The offset of a stop's last mark, and the offset gap before it. */
     record MarkPut(EffectId id, long offset, long gap) implements Result {
         public MarkPut(EffectId id, long offset) {
             this(id, offset, 0);
         }
-
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.markPut(this);
-        }
     }
 
-    record PartitionOpened(EffectId id) implements Result {
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.partitionOpened(this);
-        }
-    }
+    record PartitionOpened(EffectId id) implements Result {}
 
-    record EffectFailed(EffectId id, Failure failure) implements Result {
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.effectFailed(this);
-        }
-    }
+    record EffectFailed(EffectId id, Failure failure) implements Result {}
 
     /**
      * Batches were appended, or the source had no new records.
@@ -256,23 +154,13 @@ public sealed interface Event {
         public FetchProgressed(EffectId id, long leo, boolean level) {
             this(id, leo, level, null);
         }
-
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.fetchProgressed(this);
-        }
     }
 
     /**
      * Source metadata shows a leader epoch. An epoch that only a batch shows is EffectFailed CORRUPT_EPOCH
      * (hazards.md#corrupt-leader-epoch).
      */
-    record SourceEpochSeen(EffectId id, int sourceLeaderEpoch) implements Result {
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.sourceEpochSeen(this);
-        }
-    }
+    record SourceEpochSeen(EffectId id, int sourceLeaderEpoch) implements Result {}
 
     /**
      * The source's log is no longer a continuation of the local one.
@@ -289,20 +177,10 @@ public sealed interface Event {
         public SourceDiverged(EffectId id, Divergence divergence, String detail) {
             this(id, divergence, detail, -1);
         }
-
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.sourceDiverged(this);
-        }
     }
 
     /** The source's log starts above the local log end offset: retention or DeleteRecords overtook the mirror. */
-    record GapFound(EffectId id, long leo, long sourceLogStart) implements Result {
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.gapFound(this);
-        }
-    }
+    record GapFound(EffectId id, long leo, long sourceLogStart) implements Result {}
 
     /**
      * The partition stopped following the source's log start offset, or follows it again.
@@ -310,10 +188,5 @@ public sealed interface Event {
      * @param sinceMs when it stopped, 0 if it follows
      * @param sourceStart the source's log start offset at that time, 0 if it follows
      */
-    record LogStartHeld(EffectId id, long sinceMs, long sourceStart) implements Result {
-        @Override
-        public <R> R accept(EventHandler<R> handler) {
-            return handler.logStartHeld(this);
-        }
-    }
+    record LogStartHeld(EffectId id, long sinceMs, long sourceStart) implements Result {}
 }

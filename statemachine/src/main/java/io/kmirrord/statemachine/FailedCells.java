@@ -42,24 +42,19 @@ record FailedCells(PartitionState.Failed state, Now now) implements LedCells {
     }
 
     @Override
-    public Step desiredStateChanged(Event.DesiredStateChanged event) {
-        return DesiredStates.take(state, event, this::act);
+    public Step on(Event event) {
+        return switch (event) {
+            case Event.DesiredStateChanged it -> DesiredStates.take(state, it, this::act);
+            case Event.RetryDue _ -> Resume.of(state.previous().with(state.core()), now, "retry " + state.attempt());
+            case Event.FetcherStopped _ -> Step.ignore(state, "as it should be");
+            case Event.EffectFailed _ -> Step.ignore(state, "failed already");
+            default -> LedCells.super.on(event);
+        };
     }
 
-    @Override
-    public Step retryDue(Event.RetryDue event) {
-        return Resume.of(state.previous().with(state.core()), now, "retry " + state.attempt());
-    }
 
-    @Override
-    public Step fetcherStopped(Event.FetcherStopped event) {
-        return Step.ignore(state, "as it should be");
-    }
 
-    @Override
-    public Step effectFailed(Event.EffectFailed event) {
-        return Step.ignore(state, "failed already");
-    }
+
 
     /** Acts on a newer desired state. The operator has checked the failure, so the attempt count is reset. */
     private Step act(PartitionState.Led taken) {

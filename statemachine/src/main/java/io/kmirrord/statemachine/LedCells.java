@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine;
 
-/**
- * A row of the transition matrix: the event handlers of one state of a partition that this broker leads. Most rows share these defaults.
- */
-public interface LedCells extends EventHandler<Step> {
+/** A row of the transition matrix: how one state of a partition that this broker leads handles events. */
+interface LedCells {
     PartitionState.Led state();
 
     Now now();
@@ -12,29 +10,31 @@ public interface LedCells extends EventHandler<Step> {
     /** Enters the state again, see {@link Resume}. */
     Step resume(String reason);
 
-    @Override
-    default Step unexpected(Event event) {
-        return Step.reject(state(), event);
+    /**
+     * The cells that most rows share. A state finishes its job before it acts on any desired state except a stop, and rejects the result
+     * of an effect that it did not request.
+     */
+    default Step on(Event event) {
+        return switch (event) {
+            case Event.LeadershipGained it -> Leadership.gained(state(), it, now());
+            case Event.LeadershipLost _ -> Leadership.lost(state());
+            case Event.DesiredStateChanged it -> DesiredStates.take(state(), it, taken -> DesiredStates.stopOrGoOn(taken, now()));
+            case Event.EffectFailed it -> Entry.failed(state(), it.failure(), now());
+            case Event.Result _ -> Step.reject(state(), event);
+        };
     }
 
-    @Override
-    default Step leadershipGained(Event.LeadershipGained event) {
-        return Leadership.gained(state(), event, now());
-    }
-
-    @Override
-    default Step leadershipLost(Event.LeadershipLost event) {
-        return Leadership.lost(state());
-    }
-
-    /** The default for a state that finishes its job before it acts on any change except a stop. */
-    @Override
-    default Step desiredStateChanged(Event.DesiredStateChanged event) {
-        return DesiredStates.take(state(), event, taken -> DesiredStates.stopOrGoOn(taken, now()));
-    }
-
-    @Override
-    default Step effectFailed(Event.EffectFailed event) {
-        return Entry.failed(state(), event.failure(), now());
+    static LedCells of(PartitionState.Led state, Now now) {
+        return switch (state) {
+            case PartitionState.Preparing it -> new PreparingCells(it, now);
+            case PartitionState.EpochFencing it -> new EpochFencingCells(it, now);
+            case PartitionState.UleRecovery it -> new UleRecoveryCells(it, now);
+            case PartitionState.Mirroring it -> new MirroringCells(it, now);
+            case PartitionState.Pausing it -> new PausingCells(it, now);
+            case PartitionState.Paused it -> new PausedCells(it, now);
+            case PartitionState.Stopping it -> new StoppingCells(it, now);
+            case PartitionState.Stopped it -> new StoppedCells(it, now);
+            case PartitionState.Failed it -> new FailedCells(it, now);
+        };
     }
 }

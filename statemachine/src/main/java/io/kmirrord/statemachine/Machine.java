@@ -21,7 +21,12 @@ public final class Machine {
         if (event instanceof Event.Result result && isLate(state, result)) {
             return Step.ignore(state, "late: " + result.id() + " is not waited for");
         }
-        return event.accept(state.cells(now));
+        return switch (state) {
+            case Led led -> LedCells.of(led, now).on(event);
+            case PartitionState.Unknown _ -> event instanceof Event.LeadershipGained gained
+                    ? Leadership.gained(state, gained, now)
+                    : Step.ignore(state, "does not lead");
+        };
     }
 
     private static boolean isLate(PartitionState state, Event.Result result) {

@@ -17,24 +17,29 @@ record MirroringCells(PartitionState.Mirroring state, Now now) implements LedCel
     }
 
     @Override
-    public Step desiredStateChanged(Event.DesiredStateChanged event) {
-        return DesiredStates.take(state, event, this::act);
+    public Step on(Event event) {
+        return switch (event) {
+            case Event.DesiredStateChanged it -> DesiredStates.take(state, it, this::act);
+            case Event.EpochRaised _ -> Step.ignore(state, "raised in the background");
+            case Event.EffectFailed it -> effectFailed(it);
+            case Event.FetchProgressed it -> fetchProgressed(it);
+            case Event.SourceEpochSeen it -> sourceEpochSeen(it);
+            case Event.SourceDiverged it -> sourceDiverged(it);
+            case Event.GapFound it -> gapFound(it);
+            case Event.LogStartHeld it -> logStartHeld(it);
+            default -> LedCells.super.on(event);
+        };
     }
 
-    @Override
-    public Step epochRaised(Event.EpochRaised event) {
-        return Step.ignore(state, "raised in the background");
-    }
 
-    @Override
-    public Step effectFailed(Event.EffectFailed event) {
+
+    private Step effectFailed(Event.EffectFailed event) {
         return event.failure().code() == FailureCode.LONG_PAUSE
                 ? LongPause.found(state, event.failure(), now)
                 : Entry.failed(state, event.failure(), now);
     }
 
-    @Override
-    public Step fetchProgressed(Event.FetchProgressed event) {
+    private Step fetchProgressed(Event.FetchProgressed event) {
         Core core = state.core();
         Memory memory = core.memory().withFailures(0);
         if (memory.continuity().proof() != null) {
@@ -61,8 +66,7 @@ record MirroringCells(PartitionState.Mirroring state, Now now) implements LedCel
                 : Step.move(next, reason);
     }
 
-    @Override
-    public Step sourceEpochSeen(Event.SourceEpochSeen event) {
+    private Step sourceEpochSeen(Event.SourceEpochSeen event) {
         int sourceLeaderEpoch = event.sourceLeaderEpoch();
         Core core = state.core();
         if (EpochBlocks.mustRaise(core.leaderEpoch(), sourceLeaderEpoch)) {
@@ -87,8 +91,7 @@ record MirroringCells(PartitionState.Mirroring state, Now now) implements LedCel
                 : new Step(next, effects, Step.Outcome.MOVE, "the SLE is " + sourceLeaderEpoch);
     }
 
-    @Override
-    public Step sourceDiverged(Event.SourceDiverged event) {
+    private Step sourceDiverged(Event.SourceDiverged event) {
         Core core = state.core();
         String reason = event.divergence() + ": " + event.detail();
         if (event.divergence() == Divergence.BELOW_START) {
@@ -122,8 +125,7 @@ record MirroringCells(PartitionState.Mirroring state, Now now) implements LedCel
     }
 
     /** Nothing is appended after a gap: PREPARING restarts the log at the source's log start offset. */
-    @Override
-    public Step gapFound(Event.GapFound event) {
+    private Step gapFound(Event.GapFound event) {
         Core core = state.core();
         if (core.forbidsGap(event.leo(), event.sourceLogStart())) {
             return Entry.failed(state, Entry.gap(event.leo(), event.sourceLogStart()), now);
@@ -132,8 +134,7 @@ record MirroringCells(PartitionState.Mirroring state, Now now) implements LedCel
                 core, now, "the source begins at " + event.sourceLogStart() + ", above " + event.leo());
     }
 
-    @Override
-    public Step logStartHeld(Event.LogStartHeld event) {
+    private Step logStartHeld(Event.LogStartHeld event) {
         Core core = state.core();
         String reason = event.sinceMs() == 0
                 ? "the log start follows the source's"

@@ -11,18 +11,12 @@ public sealed interface PartitionState {
 
     PartitionId partition();
 
-    /** Returns the event handlers of this state. */
-    EventHandler<Step> cells(Now now);
-
     /** A state of a partition that this daemon acts for. */
     sealed interface Led extends PartitionState {
         Core core();
 
         /** The same state with another core. */
         Led with(Core core);
-
-        @Override
-        LedCells cells(Now now);
 
         /** Name of the job or step that is in progress, empty in a state that has none. */
         default String jobName() {
@@ -40,11 +34,6 @@ public sealed interface PartitionState {
         @Override
         public StateName name() {
             return StateName.UNKNOWN;
-        }
-
-        @Override
-        public EventHandler<Step> cells(Now now) {
-            return new UnknownCells(this, now);
         }
     }
 
@@ -66,11 +55,6 @@ public sealed interface PartitionState {
                     .getClass()
                     .getSimpleName();
         }
-
-        @Override
-        public LedCells cells(Now now) {
-            return new PreparingCells(this, now);
-        }
     }
 
     /** Raises the DLE above a source leader epoch. Ends with the resulting leadership. */
@@ -83,11 +67,6 @@ public sealed interface PartitionState {
         @Override
         public EpochFencing with(Core other) {
             return new EpochFencing(other, sourceLeaderEpoch);
-        }
-
-        @Override
-        public LedCells cells(Now now) {
-            return new EpochFencingCells(this, now);
         }
     }
 
@@ -107,11 +86,6 @@ public sealed interface PartitionState {
         public String jobName() {
             return alignment.getClass().getSimpleName();
         }
-
-        @Override
-        public LedCells cells(Now now) {
-            return new UleRecoveryCells(this, now);
-        }
     }
 
     /** Fetches and appends. */
@@ -124,11 +98,6 @@ public sealed interface PartitionState {
         @Override
         public Mirroring with(Core other) {
             return new Mirroring(other);
-        }
-
-        @Override
-        public LedCells cells(Now now) {
-            return new MirroringCells(this, now);
         }
     }
 
@@ -143,11 +112,6 @@ public sealed interface PartitionState {
         public Pausing with(Core other) {
             return new Pausing(other);
         }
-
-        @Override
-        public LedCells cells(Now now) {
-            return new PausingCells(this, now);
-        }
     }
 
     /** No fetcher, read-only. */
@@ -160,11 +124,6 @@ public sealed interface PartitionState {
         @Override
         public Paused with(Core other) {
             return new Paused(other);
-        }
-
-        @Override
-        public LedCells cells(Now now) {
-            return new PausedCells(this, now);
         }
     }
 
@@ -201,11 +160,6 @@ public sealed interface PartitionState {
         public String jobName() {
             return step.name();
         }
-
-        @Override
-        public LedCells cells(Now now) {
-            return new StoppingCells(this, now);
-        }
     }
 
     /** Writable. */
@@ -218,11 +172,6 @@ public sealed interface PartitionState {
         @Override
         public Stopped with(Core other) {
             return new Stopped(other, position, mark);
-        }
-
-        @Override
-        public LedCells cells(Now now) {
-            return new StoppedCells(this, now);
         }
     }
 
@@ -242,11 +191,6 @@ public sealed interface PartitionState {
         @Override
         public Failed with(Core other) {
             return new Failed(other, failure, previous, attempt, nextRetryMs);
-        }
-
-        @Override
-        public LedCells cells(Now now) {
-            return new FailedCells(this, now);
         }
     }
 }

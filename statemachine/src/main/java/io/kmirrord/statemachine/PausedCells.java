@@ -14,9 +14,13 @@ record PausedCells(PartitionState.Paused state, Now now) implements LedCells {
     }
 
     @Override
-    public Step desiredStateChanged(Event.DesiredStateChanged event) {
-        return DesiredStates.take(state, event, this::act);
+    public Step on(Event event) {
+        return switch (event) {
+            case Event.DesiredStateChanged it -> DesiredStates.take(state, it, this::act);
+            default -> LedCells.super.on(event);
+        };
     }
+
 
     private Step act(PartitionState.Led taken) {
         Core core = taken.core();

@@ -11,7 +11,14 @@ record PausingCells(PartitionState.Pausing state, Now now) implements LedCells {
     }
 
     @Override
-    public Step fetcherStopped(Event.FetcherStopped event) {
+    public Step on(Event event) {
+        return switch (event) {
+            case Event.FetcherStopped _ -> fetcherStopped();
+            default -> LedCells.super.on(event);
+        };
+    }
+
+    private Step fetcherStopped() {
         return state.core().mustPause()
                 ? Entry.paused(state.core(), now, "fetcher removed")
                 : Entry.mirroring(state.core(), now, "resumed before it was paused");

@@ -20,12 +20,24 @@ record PreparingCells(Preparing state, Now now) implements AligningCells {
         return Entry.preparing(state.core(), now, reason);
     }
 
+    @Override
+    public Step on(Event event) {
+        return switch (event) {
+            case Event.LeadershipGained it -> leadershipGained(it);
+            case Event.PositionRead it -> positionRead(it);
+            case Event.FencePut it -> fencePut(it);
+            case Event.LogDescribed it -> logDescribed(it);
+            case Event.EpochRaised it -> epochRaised(it);
+            case Event.EffectFailed it -> effectFailed(it);
+            default -> AligningCells.super.on(event);
+        };
+    }
+
     /**
      * The leadership that a raise creates does not record PREPARING again. A successor would start from the stored state in the same
      * way, and the state is persisted before the log changes.
      */
-    @Override
-    public Step leadershipGained(Event.LeadershipGained event) {
+    private Step leadershipGained(Event.LeadershipGained event) {
         Step step = Leadership.gained(state, event, now);
         return state.job() instanceof PreparingJob.RaisingEpoch
                         && step.outcome() == Step.Outcome.MOVE
@@ -38,8 +50,7 @@ record PreparingCells(Preparing state, Now now) implements AligningCells {
                 : step;
     }
 
-    @Override
-    public Step positionRead(Event.PositionRead event) {
+    private Step positionRead(Event.PositionRead event) {
         if (!(state.job() instanceof PreparingJob.CheckingSource)) {
             return Step.reject(state, event);
         }
@@ -114,8 +125,7 @@ record PreparingCells(Preparing state, Now now) implements AligningCells {
                 : ofSource;
     }
 
-    @Override
-    public Step fencePut(Event.FencePut event) {
+    private Step fencePut(Event.FencePut event) {
         if (!(state.job() instanceof PreparingJob.Fencing fencing)) {
             return Step.reject(state, event);
         }
@@ -128,8 +138,7 @@ record PreparingCells(Preparing state, Now now) implements AligningCells {
                 new Effect.DescribeLog(next.effectId()));
     }
 
-    @Override
-    public Step logDescribed(Event.LogDescribed event) {
+    private Step logDescribed(Event.LogDescribed event) {
         return align(
                 event,
                 aligner -> mustChangeFetchers(aligner, event.log())
@@ -167,15 +176,13 @@ record PreparingCells(Preparing state, Now now) implements AligningCells {
                 new Effect.RaiseEpoch(core.effectId(), core.leaderEpoch() + 1));
     }
 
-    @Override
-    public Step epochRaised(Event.EpochRaised event) {
+    private Step epochRaised(Event.EpochRaised event) {
         return state.job() instanceof PreparingJob.RaisingEpoch
                 ? Step.ignore(state, "the leadership that the raise makes ends this job")
                 : Step.reject(state, event);
     }
 
-    @Override
-    public Step effectFailed(Event.EffectFailed event) {
+    private Step effectFailed(Event.EffectFailed event) {
         return state.job() instanceof PreparingJob.Aligning
                 ? align(event, aligner -> aligner.failed(event.failure()))
                 : Entry.failed(state, event.failure(), now);

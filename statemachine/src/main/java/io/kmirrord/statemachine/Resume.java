@@ -16,6 +16,6 @@ final class Resume {
                 && failed.previous().name() == StateName.STOPPING;
         return state.core().mustStop() && !ending && !endingFailed
                 ? Entry.stopping(state.core(), now, reason + "; desired state STOPPED")
-                : state.cells(now).resume(reason);
+                : LedCells.of(state, now).resume(reason);
     }
 }

@@ -12,14 +12,15 @@ record StoppedCells(PartitionState.Stopped state, Now now) implements LedCells {
     }
 
     @Override
-    public Step desiredStateChanged(Event.DesiredStateChanged event) {
-        return DesiredStates.take(state, event, this::act);
+    public Step on(Event event) {
+        return switch (event) {
+            case Event.DesiredStateChanged it -> DesiredStates.take(state, it, this::act);
+            case Event.EffectFailed _ -> Step.ignore(state, "this state requests no effect");
+            default -> LedCells.super.on(event);
+        };
     }
 
-    @Override
-    public Step effectFailed(Event.EffectFailed event) {
-        return Step.ignore(state, "this state requests no effect");
-    }
+
 
     private Step act(PartitionState.Led taken) {
         PartitionState.Stopped stopped = state.with(taken.core());

@@ -14,9 +14,24 @@ record StoppingCells(PartitionState.Stopping state, Now now) implements LedCells
     }
 
     @Override
-    public Step desiredStateChanged(Event.DesiredStateChanged event) {
-        return DesiredStates.take(state, event, taken -> act(state.with(taken.core())));
+    public Step on(Event event) {
+        return switch (event) {
+            case Event.DesiredStateChanged it -> DesiredStates.take(state, it, taken -> act(state.with(taken.core())));
+            case Event.FencePut it -> fencePut(it);
+            case Event.EpochRaised it -> epochRaised(it);
+            case Event.HighWatermarkReached it -> highWatermarkReached(it);
+            case Event.LogDescribed it -> rewind(StoppingStep.DESCRIBING, it, rewinder -> rewinder.logDescribed(it.log()));
+            case Event.Salvaged it -> rewind(StoppingStep.SALVAGING, it, rewinder -> rewinder.salvaged(it));
+            case Event.CutDone it -> rewind(StoppingStep.TRUNCATING, it, rewinder -> rewinder.cutDone(it));
+            case Event.BarrierReached it -> rewind(StoppingStep.AWAITING_BARRIER, it, Rewinder::barrierReached);
+            case Event.OpenAborted it -> state.step() == StoppingStep.ABORTING ? StoppingSteps.marking(state) : Step.reject(state, it);
+            case Event.MarkPut it -> markPut(it);
+            case Event.PartitionOpened it -> partitionOpened(it);
+            case Event.EffectFailed it -> effectFailed(it);
+            default -> LedCells.super.on(event);
+        };
     }
+
 
     private Step act(PartitionState.Stopping taken) {
         Rewind.Target target = taken.core().target();
@@ -33,8 +48,7 @@ record StoppingCells(PartitionState.Stopping state, Now now) implements LedCells
                 : Step.move(taken, "a stop always runs to completion");
     }
 
-    @Override
-    public Step fencePut(Event.FencePut event) {
+    private Step fencePut(Event.FencePut event) {
         if (state.step() != StoppingStep.REMOVING_FETCHER) {
             return Step.reject(state, event);
         }
@@ -46,15 +60,13 @@ record StoppingCells(PartitionState.Stopping state, Now now) implements LedCells
                 new Effect.AwaitHighWatermark(core.effectId()));
     }
 
-    @Override
-    public Step epochRaised(Event.EpochRaised event) {
+    private Step epochRaised(Event.EpochRaised event) {
         return state.step() == StoppingStep.RAISING_EPOCH
                 ? Step.ignore(state, "the leadership that the raise makes ends this step")
                 : Step.reject(state, event);
     }
 
-    @Override
-    public Step highWatermarkReached(Event.HighWatermarkReached event) {
+    private Step highWatermarkReached(Event.HighWatermarkReached event) {
         if (state.step() != StoppingStep.AWAITING_HIGH_WATERMARK) {
             return Step.reject(state, event);
         }
@@ -64,25 +76,9 @@ record StoppingCells(PartitionState.Stopping state, Now now) implements LedCells
                 : new Rewinder(state, target, now).highWatermarkReached(event);
     }
 
-    @Override
-    public Step logDescribed(Event.LogDescribed event) {
-        return rewind(StoppingStep.DESCRIBING, event, rewinder -> rewinder.logDescribed(event.log()));
-    }
 
-    @Override
-    public Step salvaged(Event.Salvaged event) {
-        return rewind(StoppingStep.SALVAGING, event, rewinder -> rewinder.salvaged(event));
-    }
 
-    @Override
-    public Step cutDone(Event.CutDone event) {
-        return rewind(StoppingStep.TRUNCATING, event, rewinder -> rewinder.cutDone(event));
-    }
 
-    @Override
-    public Step barrierReached(Event.BarrierReached event) {
-        return rewind(StoppingStep.AWAITING_BARRIER, event, Rewinder::barrierReached);
-    }
 
     private Step rewind(StoppingStep step, Event event, Function<Rewinder, Step> job) {
         Rewind.Target target = state.core().target();
@@ -91,13 +87,8 @@ record StoppingCells(PartitionState.Stopping state, Now now) implements LedCells
                 : Step.reject(state, event);
     }
 
-    @Override
-    public Step openAborted(Event.OpenAborted event) {
-        return state.step() == StoppingStep.ABORTING ? StoppingSteps.marking(state) : Step.reject(state, event);
-    }
 
-    @Override
-    public Step markPut(Event.MarkPut event) {
+    private Step markPut(Event.MarkPut event) {
         Memory memory = state.core().memory();
         PartitionState.Stopping marked = state.with(state.core()
                 .withMemory(memory.withOffsetGaps(memory.offsetGaps().withOwn(event.gap()))));
@@ -110,16 +101,14 @@ record StoppingCells(PartitionState.Stopping state, Now now) implements LedCells
                 : Step.reject(state, event);
     }
 
-    @Override
-    public Step partitionOpened(Event.PartitionOpened event) {
+    private Step partitionOpened(Event.PartitionOpened event) {
         Position position = state.position();
         return state.step() == StoppingStep.OPENING && position != null
                 ? StoppingSteps.opened(state, position, now, "open")
                 : Step.reject(state, event);
     }
 
-    @Override
-    public Step effectFailed(Event.EffectFailed event) {
+    private Step effectFailed(Event.EffectFailed event) {
         Failure failure = event.failure();
         Position position = state.position();
         if (state.step() == StoppingStep.FINDING_MARK && position != null) {

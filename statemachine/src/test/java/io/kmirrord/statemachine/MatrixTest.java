@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -77,8 +78,7 @@ final class MatrixTest {
     void theSamplesCoverEveryStateAndEvent() {
         Map<StateName, Map<String, Set<String>>> matrix = matrix();
         assertThat(matrix.keySet()).containsExactly(StateName.values());
-        // One method per event, and one for those that a state does not expect.
-        int events = EventHandler.class.getMethods().length - 1;
+        int events = (int) Stream.of(Event.class.getDeclaredClasses()).filter(Class::isRecord).count();
         assertThat(matrix.values()).allSatisfy(row -> assertThat(row).hasSize(events));
     }
 

@@ -17,29 +17,23 @@ final class ClientErrors {
 
     /** Returns the exception to throw for the cause of a failed call. An unexpected cause is wrapped. */
     static RuntimeException of(Throwable cause) {
-        if (cause instanceof CliException refused) {
-            return refused;
-        }
-        if (cause instanceof StateTopicException failure) {
-            return of(failure);
-        }
-        if (cause instanceof ClientException failure) {
-            return of(failure);
-        }
-        if (cause instanceof AuthenticationException refused) {
-            return LoginProblems.of(refused);
-        }
-        if (cause instanceof AuthorizationException) {
-            return CliError.NOT_AUTHORIZED.with(text(cause));
-        }
+return switch (cause) {
+case CliException refused -> refused;
+case StateTopicException failure -> of(failure);
+case ClientException failure -> of(failure);
+case AuthenticationException refused -> LoginProblems.of(refused);
+case AuthorizationException _ -> CliError.NOT_AUTHORIZED.with(text(cause));
+default -> {
         if (cause instanceof ConfigException || cause.getCause() instanceof ConfigException) {
-            return CliError.BAD_CLIENT_CONFIG.with(
+            yield CliError.BAD_CLIENT_CONFIG.with(
                     cause instanceof ConfigException ? text(cause) : text(cause.getCause()));
         }
         if (cause instanceof KafkaException) {
-            return CliError.UNREACHABLE.with(text(cause));
+            yield CliError.UNREACHABLE.with(text(cause));
         }
-        return new IllegalStateException("unexpected: " + cause, cause);
+        yield new IllegalStateException("unexpected: " + cause, cause);
+}
+};
     }
 
     private static CliException of(ClientException failure) {

@@ -109,21 +109,19 @@ final class FailoverRequest {
         // Planning takes time, in which a plain failover may have stopped the topics.
         Scope current = failover == null ? supervisor.scope().orElse(scope) : scope;
         failover = present;
-        Failover.Progress progress = present.advance(current, request.offsetGap());
-        if (progress instanceof Failover.Waiting waiting) {
-            return Optional.of(waiting.reason());
-        }
-        if (progress instanceof Failover.Expired) {
-            failover = null;
-            return Optional.of("the plan expired before it could be started");
-        }
-        if (progress instanceof Failover.Abandoned abandoned) {
-            reject(
+        switch (present.advance(current, request.offsetGap())) {
+            case Failover.Waiting(String reason) -> {
+                return Optional.of(reason);
+            }
+            case Failover.Expired _ -> {
+                failover = null;
+                return Optional.of("the plan expired before it could be started");
+            }
+            case Failover.Abandoned abandoned -> reject(
                     ConsistentFailover.ABANDONED,
                     "after a plain stop, these topics opened without the guarantee: "
                             + NameList.of(abandoned.topics()).stored());
-        } else {
-            done(present.decision().point().details());
+            case Failover.Done _ -> done(present.decision().point().details());
         }
         return Optional.empty();
     }

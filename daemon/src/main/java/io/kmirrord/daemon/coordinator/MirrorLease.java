@@ -44,7 +44,6 @@ import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
 import io.kmirrord.statemachine.view.Coordinated;
-import io.kmirrord.statemachine.view.Coordinator;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecoveryPoint;
@@ -66,7 +65,7 @@ import org.jspecify.annotations.Nullable;
  * destination's topic configs, and never waits for the source. A fifth evaluates the readiness for a disaster, which must not delay a move.
  * Thread-safe; does not block.
  */
-final class MirrorLease implements Coordinator, AutoCloseable {
+final class MirrorLease implements AutoCloseable {
     /** Soon after the lease starts, so that a predecessor's unfinished work continues. */
     private static final Duration FIRST = Duration.ofSeconds(1);
 
@@ -254,27 +253,34 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         served.retainAll(open.keySet());
         open.forEach((key, request) -> {
             if (request instanceof DaemonRequest.CoordinatorRequest requested && served.add(key)) {
-                requested.serve(key, this);
+                serve(key, requested);
             }
         });
         return null;
     }
 
-    @Override
-    public void serve(RecordKey.Request key, DaemonRequest.PromoteRequest request) {
-        serve(key, Promotion.check(request, calls.nowMs()));
+    private void serve(RecordKey.Request key, DaemonRequest.CoordinatorRequest request) {
+        switch (request) {
+            case DaemonRequest.PromoteRequest it -> checkPromotion(key, Promotion.check(it, calls.nowMs()));
+            case DaemonRequest.PromotionCheck it -> checkPromotion(key, it);
+            case DaemonRequest.SwitchoverCheck it -> checkSwitchover(key, it);
+            case DaemonRequest.SyncRequest _ -> syncNow(key);
+            case DaemonRequest.DiffRequest it -> questions.soon(request("comparison", once(new DiffJob(calls, groups, acls, key, it)::run)));
+            case DaemonRequest.SurveyRequest it -> survey(key, it);
+            case DaemonRequest.ConsistentFailover it -> consistent.serve(key, it.scoped());
+            case DaemonRequest.ScopedFailover it -> consistent.serve(key, it);
+            case DaemonRequest.ReadinessRequest it -> precautions.soon(request("readiness report", once(() -> readiness.serve(key, it))));
+        }
     }
 
-    @Override
-    public void serve(RecordKey.Request key, DaemonRequest.PromotionCheck request) {
+    private void checkPromotion(RecordKey.Request key, DaemonRequest.PromotionCheck request) {
         List<Rounds> offsets = List.of(groups.rounds(), shares.rounds());
         Surveyor surveyor = new Surveyor(calls, this::discoverNow);
         Promotion promotion = new Promotion(surveyor, offsets, settings(), request);
         questions.soon(request("promotion", new RepeatedCheck(calls, key, request.expiresMs(), promotion)::run));
     }
 
-    @Override
-    public void serve(RecordKey.Request key, DaemonRequest.SwitchoverCheck request) {
+    private void checkSwitchover(RecordKey.Request key, DaemonRequest.SwitchoverCheck request) {
         switchovers.expect();
         topics.soon(holds);
         Switchover switchover = new Switchover(
@@ -282,8 +288,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         questions.soon(request("switchover", new RepeatedCheck(calls, key, request.expiresMs(), switchover)::run));
     }
 
-    @Override
-    public void serve(RecordKey.Request key, DaemonRequest.SyncRequest request) {
+    private void syncNow(RecordKey.Request key) {
         SyncNowJob answer = new SyncNowJob(calls, key);
         Map<String, Rounds> all = new HashMap<>(rounds);
         all.put(LostBeginnings.SUBJECT, new LostBeginnings(calls).rounds());
@@ -294,25 +299,9 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         })));
     }
 
-    @Override
-    public void serve(RecordKey.Request key, DaemonRequest.DiffRequest request) {
-        questions.soon(request("comparison", once(new DiffJob(calls, groups, acls, key, request)::run)));
-    }
-
-    @Override
-    public void serve(RecordKey.Request key, DaemonRequest.SurveyRequest request) {
+    private void survey(RecordKey.Request key, DaemonRequest.SurveyRequest request) {
         SurveyJob survey = new SurveyJob(new Surveyor(calls, this::discoverNow), this::checkNow, key, request);
         questions.soon(request("survey", once(survey::run)));
-    }
-
-    @Override
-    public void serve(RecordKey.Request key, DaemonRequest.ScopedFailover request) {
-        consistent.serve(key, request);
-    }
-
-    @Override
-    public void serve(RecordKey.Request key, DaemonRequest.ReadinessRequest request) {
-        precautions.soon(request("readiness report", once(() -> readiness.serve(key, request))));
     }
 
     private List<Rounds> settings() {

@@ -171,48 +171,50 @@ final class Effects {
     }
 
     private CompletableFuture<Event> answered(MirrorPartition partition, Effect effect, Cancellation cancellation) {
-        if (effect instanceof Effect.ReadSourcePosition it) {
-            return drills.position(partition, it.id(), () -> source.position(partition, it));
-        }
-        if (effect instanceof Effect.AskSourceEpoch it) {
-            return source.epochEnd(partition, it);
-        }
-        if (effect instanceof Effect.CompareTail it) {
-            return source.compareTail(partition, it);
-        }
-        if (effect instanceof Effect.PutFence it) {
-            // Write access to the state topic must not allow fencing a topic for a source that this host does not
-            // allow.
-            CompletableFuture<Void> allowed = it.phase() == FencePhase.STOPPING
-                    ? CompletableFuture.completedFuture(null)
-                    : source.requireAllowed(partition);
-            return allowed.thenCompose(nothing -> controller.putFence(partition, it));
-        }
-        if (effect instanceof Effect.RaiseEpoch it) {
-            return it.minEpoch() == it.id().leaderEpoch() + 1
+return switch (effect) {
+case Effect.ReadSourcePosition it -> drills.position(partition, it.id(), () -> source.position(partition, it));
+case Effect.AskSourceEpoch it -> source.epochEnd(partition, it);
+case Effect.CompareTail it -> source.compareTail(partition, it);
+case Effect.PutFence it -> putFence(partition, it);
+case Effect.RaiseEpoch it -> it.minEpoch() == it.id().leaderEpoch() + 1
                     ? fetcherChanges.send(partition, () -> controller.raiseEpoch(partition, it))
                     : controller.raiseEpoch(partition, it);
-        }
-        if (effect instanceof Effect.OpenPartition it) {
             // Runs before clients may write, and after STOPPING is recorded, because the offset sync reads that state
             // first.
-            return settling.settle(partition.id().mirror(), SourceEffects.name(partition))
+case Effect.OpenPartition it -> settling.settle(partition.id().mirror(), SourceEffects.name(partition))
                     .thenCompose(settled -> controller.openPartition(partition, it));
-        }
-        if (effect instanceof Effect.MeasureCut it) {
-            return (it.sparesCommon() ? source.commonEnd(partition) : CompletableFuture.completedFuture(0L))
+case Effect.MeasureCut it -> (it.sparesCommon() ? source.commonEnd(partition) : CompletableFuture.completedFuture(0L))
                     .thenCompose(spared -> measure(partition, it, Math.max(0, spared), cancellation));
-        }
-        if (effect instanceof Effect.Salvage it) {
-            return source.clusterId(partition)
-                    .thenCompose(cluster -> drills.withCommand(partition, it)
-                            .thenCompose(named -> salvage.save(partition, named, cluster.orElse(null), cancellation)))
-                    .thenApply(saved -> {
-                        LOG.warn("{}: salvaged {} bytes before truncation", partition, saved.bytes());
-                        return new Event.Salvaged(it.id(), saved.end(), saved.records(), saved.bytes());
-                    });
-        }
-        return onLog(partition, effect, cancellation);
+case Effect.Salvage it -> save(partition, it, cancellation);
+case Effect.DescribeLog it -> local.describeLog(partition, it);
+case Effect.Truncate it -> truncations.truncate(partition, it);
+case Effect.RestartAt it -> local.restartAt(partition, it, cancellation);
+case Effect.AwaitBarrier it -> local.awaitBarrier(partition, it, cancellation)
+                    .thenCompose(reached -> drills.truncated(partition, it.id()).thenApply(done -> reached));
+case Effect.AwaitHighWatermark it -> local.awaitHighWatermark(partition, it);
+case Effect.AbortOpen it -> drills.beforeMarkers(partition, it)
+                    .thenCompose(markers -> unlessOpen(local.abortOpen(partition, markers)));
+case Effect.PutMark it -> unlessOpen(markWrites.send(partition, () -> marks.put(partition, it)));
+case Effect.FindMark it -> marks.find(partition, it);
+case Effect.AnnounceState _, Effect.PersistState _, Effect.StartFetcher _, Effect.StopFetcher _, Effect.ScheduleRetry _, Effect.ReportFailure _, Effect.ReportGap _ ->
+throw new IllegalStateException("an effect that the caller carries out itself: " + effect);
+};
+    }
+
+    /** Write access to the state topic must not allow fencing a topic for a source that this host does not allow. */
+    private CompletableFuture<Event> putFence(MirrorPartition partition, Effect.PutFence effect) {
+        return (effect.phase() == FencePhase.STOPPING ? CompletableFuture.completedFuture(null) : source.requireAllowed(partition))
+.thenCompose(_ -> controller.putFence(partition, effect));
+    }
+
+    private CompletableFuture<Event> save(MirrorPartition partition, Effect.Salvage effect, Cancellation cancellation) {
+        return source.clusterId(partition)
+                .thenCompose(cluster -> drills.withCommand(partition, effect)
+                        .thenCompose(named -> salvage.save(partition, named, cluster.orElse(null), cancellation)))
+                .thenApply(saved -> {
+                    LOG.warn("{}: salvaged {} bytes before truncation", partition, saved.bytes());
+                    return new Event.Salvaged(effect.id(), saved.end(), saved.records(), saved.bytes());
+                });
     }
 
     private CompletableFuture<Event> measure(
@@ -230,36 +232,6 @@ final class Effects {
                                         content.ownOffsets(),
                                         compaction,
                                         sparedBelow)));
-    }
-
-    private CompletableFuture<Event> onLog(MirrorPartition partition, Effect effect, Cancellation cancellation) {
-        if (effect instanceof Effect.DescribeLog it) {
-            return local.describeLog(partition, it);
-        }
-        if (effect instanceof Effect.Truncate it) {
-            return truncations.truncate(partition, it);
-        }
-        if (effect instanceof Effect.RestartAt it) {
-            return local.restartAt(partition, it, cancellation);
-        }
-        if (effect instanceof Effect.AwaitBarrier it) {
-            return local.awaitBarrier(partition, it, cancellation)
-                    .thenCompose(reached -> drills.truncated(partition, it.id()).thenApply(done -> reached));
-        }
-        if (effect instanceof Effect.AwaitHighWatermark it) {
-            return local.awaitHighWatermark(partition, it);
-        }
-        if (effect instanceof Effect.AbortOpen it) {
-            return drills.beforeMarkers(partition, it)
-                    .thenCompose(markers -> unlessOpen(local.abortOpen(partition, markers)));
-        }
-        if (effect instanceof Effect.PutMark it) {
-            return unlessOpen(markWrites.send(partition, () -> marks.put(partition, it)));
-        }
-        if (effect instanceof Effect.FindMark it) {
-            return marks.find(partition, it);
-        }
-        throw new IllegalStateException("an effect that the actor carries out itself: " + effect);
     }
 
     /** The bridge rejects the writes of a stop once the partition is open, which {@link FenceStop} may have done. */

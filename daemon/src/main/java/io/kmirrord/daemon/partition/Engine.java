@@ -111,22 +111,16 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
             touched.addAll(view.mirrors());
         }
         for (StateRecord record : records) {
-            if (record.key() instanceof RecordKey.Mirror key) {
-                touched.add(key.mirror());
-            } else if (record.key() instanceof RecordKey.MirrorTopic key) {
-                touched.add(key.mirror());
-            } else if (record.key() instanceof RecordKey.RpoLimit key) {
-                touched.add(key.mirror());
-            } else if (record.key() instanceof RecordKey.Drill key) {
-                found.add(key.mirror());
-            } else if (record.key() instanceof RecordKey.Lineage key) {
-                found.add(key.mirror());
-            } else if (record.key() instanceof RecordKey.ConfigSync key) {
-                touched.add(key.mirror());
-            } else if (record.key() instanceof RecordKey.Request key
-                    && RoundRules.announcesMove(record.value())
-                    && view.mirror(key.mirror()).isPresent()) {
-                parts.pace().of(key.mirror()).interval().suspend(RoundRules.PLANNED_MOVE);
+            switch (record.key()) {
+                case RecordKey.Mirror key -> touched.add(key.mirror());
+                case RecordKey.MirrorTopic key -> touched.add(key.mirror());
+                case RecordKey.RpoLimit key -> touched.add(key.mirror());
+                case RecordKey.ConfigSync key -> touched.add(key.mirror());
+                case RecordKey.Drill key -> found.add(key.mirror());
+                case RecordKey.Lineage key -> found.add(key.mirror());
+                case RecordKey.Request key when RoundRules.announcesMove(record.value()) && view.mirror(key.mirror()).isPresent() ->
+                    parts.pace().of(key.mirror()).interval().suspend(RoundRules.PLANNED_MOVE);
+                default -> {}
             }
         }
         // Changed desired states count too, because findings about another generation do not apply.

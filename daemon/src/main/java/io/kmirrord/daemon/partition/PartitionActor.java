@@ -227,21 +227,18 @@ final class PartitionActor {
         LOG.debug("{} {}", partition, effect);
         cancellation = new Cancellation();
         cancelIfOvertaken(effect);
-        if (effect instanceof Effect.StartFetcher start) {
-            return start(start);
-        }
-        if (effect instanceof Effect.StopFetcher stop) {
-            return stopCopy().thenApply(nothing -> Optional.of(new Event.FetcherStopped(stop.id())));
-        }
-        if (effect instanceof Effect.ScheduleRetry retry) {
+return switch (effect) {
+case Effect.StartFetcher start -> start(start);
+case Effect.StopFetcher stop -> stopCopy().thenApply(nothing -> Optional.of(new Event.FetcherStopped(stop.id())));
+case Effect.ScheduleRetry retry -> {
             queue.schedule(() -> handle(new Event.RetryDue(retry.id())), Duration.ofMillis(retry.delayMs()));
-            return done();
-        }
-        if (effect instanceof Effect.ReportFailure report) {
+            yield done();
+}
+case Effect.ReportFailure report -> {
             metrics.failed(partition.id().mirror(), report.failure().code());
-            return done();
-        }
-        if (effect instanceof Effect.ReportGap gap) {
+            yield done();
+}
+case Effect.ReportGap gap -> {
             LOG.error(
                     "{} gap: offsets {} to {} were deleted on the source before they were replicated",
                     partition,
@@ -249,11 +246,14 @@ final class PartitionActor {
                     gap.toOffset());
             OffsetGaps unused = OffsetGaps.of(state);
             metrics.gap(partition.id().mirror(), unused.without(gap.toOffset()) - unused.without(gap.fromOffset()));
-            return done();
-        }
+            yield done();
+}
+default -> {
         CompletableFuture<Optional<Event>> result = effects.run(partition, effect, cancellation);
         expediteIfStopping();
-        return result;
+        yield result;
+}
+};
     }
 
     private static CompletableFuture<Optional<Event>> done() {
@@ -313,17 +313,15 @@ final class PartitionActor {
 
     private void reported(Effect.StartFetcher start, CopyReport report) {
         EffectId id = start.id();
-        if (report instanceof CopyReport.SourceAnswered answered) {
+switch (report) {
+case CopyReport.SourceAnswered answered -> {
             observed = SourceEnd.UNKNOWN;
             age.answered(answered.sourceEnd(), answered.reached(), nowMs.getAsLong());
-        } else if (report instanceof CopyReport.Progressed progressed) {
-            progressed(id, progressed);
-        } else if (report instanceof CopyReport.TombstonesMissed missed) {
-            tombstonesMissed(start, missed.offset());
-        } else if (report instanceof CopyReport.EpochSeen seen) {
-            handle(new Event.SourceEpochSeen(id, seen.sourceLeaderEpoch()));
-        } else if (report instanceof CopyReport.Diverged diverged) {
-            queue.then(
+}
+case CopyReport.Progressed progressed -> progressed(id, progressed);
+case CopyReport.TombstonesMissed missed -> tombstonesMissed(start, missed.offset());
+case CopyReport.EpochSeen seen -> handle(new Event.SourceEpochSeen(id, seen.sourceLeaderEpoch()));
+case CopyReport.Diverged diverged -> queue.then(
                     effects.confirmTopic(partition),
                     (nothing, problem) -> handle(
                             problem == null
@@ -334,11 +332,10 @@ final class PartitionActor {
                                             diverged.offset(),
                                             diverged.lastEpoch())
                                     : new Event.EffectFailed(id, EffectFailure.of(problem))));
-        } else if (report instanceof CopyReport.Gap gap) {
-            passGap(start, gap, copyTurn, false);
-        } else if (report instanceof CopyReport.Failed failed) {
-            handle(new Event.EffectFailed(id, failed.failure()));
-        }
+case CopyReport.Gap gap -> passGap(start, gap, copyTurn, false);
+case CopyReport.Failed failed -> handle(new Event.EffectFailed(id, failed.failure()));
+
+}
     }
 
     /** The purges of a repartition topic follow its cleaner limit, because a recovery point needs the purged records. */

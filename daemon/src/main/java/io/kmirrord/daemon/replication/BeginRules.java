@@ -20,33 +20,22 @@ final class BeginRules {
 
     CopyStep step(Beginning state, CopyEvent.Outcome outcome, RandomGenerator random) {
         Head head = state.head();
-        if (outcome instanceof CopyEvent.Begun begun && state.stage() == Stage.BEGIN) {
-            return begun(head, begun, random);
-        }
-        if (outcome instanceof CopyEvent.TailChecked tail && state.stage() == Stage.TAIL) {
-            return tailChecked(state, tail);
-        }
-        if (outcome instanceof CopyEvent.TailCompacted tail && state.stage() == Stage.TAIL) {
+return switch (outcome) {
+case CopyEvent.Begun begun when state.stage() == Stage.BEGIN -> begun(head, begun, random);
+case CopyEvent.TailChecked tail when state.stage() == Stage.TAIL -> tailChecked(state, tail);
+case CopyEvent.TailCompacted tail when state.stage() == Stage.TAIL -> {
             // The source would report a divergence for a fetch with an epoch that it does not list.
             LogEnd log = state.log();
-            return mirror(head, new LogEnd(log.token(), log.start(), log.end(), log.highWatermark(), tail.epoch()));
-        }
-        if (outcome instanceof CopyEvent.TailUncompared tail) {
-            return uncompared(state, step(state, tail.checked(), random));
-        }
-        if (outcome instanceof CopyEvent.OffsetsListed offsets && state.stage() == Stage.OFFSETS) {
-            return offsetsListed(state, offsets, random);
-        }
-        if (outcome instanceof CopyEvent.Refused refused) {
-            return recovery.refused(head, refused, random);
-        }
-        if (outcome instanceof CopyEvent.Unanswered lost) {
-            return recovery.unanswered(head, lost, random);
-        }
-        if (outcome instanceof CopyEvent.SourceFailed failed) {
-            return recovery.sourceFailed(head, failed, random);
-        }
-        return CopyStep.stay(state);
+            yield mirror(head, new LogEnd(log.token(), log.start(), log.end(), log.highWatermark(), tail.epoch()));
+}
+case CopyEvent.TailUncompared tail -> uncompared(state, step(state, tail.checked(), random));
+case CopyEvent.OffsetsListed offsets when state.stage() == Stage.OFFSETS -> offsetsListed(state, offsets, random);
+case CopyEvent.Refused refused -> recovery.refused(head, refused, random);
+case CopyEvent.Unanswered lost -> recovery.unanswered(head, lost, random);
+case CopyEvent.SourceFailed failed -> recovery.sourceFailed(head, failed, random);
+// Results of another stage or phase.
+case CopyEvent.Begun _, CopyEvent.TailChecked _, CopyEvent.TailCompacted _, CopyEvent.OffsetsListed _, CopyEvent.Fetched _, CopyEvent.TombstonesMissed _, CopyEvent.Diverged _, CopyEvent.Unusable _, CopyEvent.Appended _, CopyEvent.LogStartSet _, CopyEvent.LogStartAllowed _, CopyEvent.HighWatermark _, CopyEvent.TimerFired _ -> CopyStep.stay(state);
+};
     }
 
     private CopyStep begun(Head head, CopyEvent.Begun begun, RandomGenerator random) {

@@ -48,25 +48,21 @@ public final class CopyMachine {
         if (state instanceof Ended) {
             return CopyStep.stay(state);
         }
-        if (event instanceof CopyEvent.SourceChanged sourceChanged) {
-            return sourceChanged(state, sourceChanged.status());
-        }
-        if (event instanceof CopyEvent.SourceInterrupted interrupted) {
-            return state instanceof Waiting
-                    ? CopyStep.stay(state)
-                    : recovery.beginAgain(state.head(), interrupted.reason());
-        }
-        CopyEvent.Outcome outcome = (CopyEvent.Outcome) event;
-        if (outcome.attempt() != state.head().attempt()) {
-            return CopyStep.stay(state);
-        }
-        if (outcome instanceof CopyEvent.TimerFired) {
-            return state instanceof Waiting ? from(state.head(), "back-off is over") : CopyStep.stay(state);
-        }
-        if (state instanceof Beginning it) {
-            return beginning.step(it, outcome, random);
-        }
-        return state instanceof Copying it ? copying.step(it, outcome, random) : CopyStep.stay(state);
+        return switch (event) {
+            case CopyEvent.SourceChanged(SourceStatus status) -> sourceChanged(state, status);
+            case CopyEvent.SourceInterrupted(String reason) -> state instanceof Waiting ? CopyStep.stay(state) : recovery.beginAgain(state.head(), reason);
+            case CopyEvent.Outcome late when late.attempt() != state.head().attempt() -> CopyStep.stay(state);
+            case CopyEvent.Outcome outcome -> outcome(state, outcome, random);
+        };
+    }
+
+    private CopyStep outcome(CopyState state, CopyEvent.Outcome outcome, RandomGenerator random) {
+        return switch (state) {
+            case Waiting _ when outcome instanceof CopyEvent.TimerFired -> from(state.head(), "back-off is over");
+            case Waiting _, Ended _ -> CopyStep.stay(state);
+            case Beginning it -> beginning.step(it, outcome, random);
+            case Copying it -> copying.step(it, outcome, random);
+        };
     }
 
     private CopyStep sourceChanged(CopyState state, SourceStatus now) {

@@ -264,32 +264,28 @@ public final class MirrorCopies implements AutoCloseable {
 
     void carryOut(CopyRunner runner, CopyEffect effect) {
         Consumer<CopyEvent> sink = event -> queue.post(() -> runner.handle(event));
-        if (effect instanceof CopyEffect.Fetch fetch) {
+switch (effect) {
+case CopyEffect.Fetch fetch -> {
             if (!proofs.delays(runner, fetch)) {
                 fetch(runner, fetch);
             }
-        } else if (effect instanceof CopyEffect.StopFetch) {
-            stopFetch(runner);
-        } else if (effect instanceof CopyEffect.Begin begin) {
+}
+case CopyEffect.StopFetch _ -> stopFetch(runner);
+case CopyEffect.Begin begin -> {
             runner.last(null);
             // BEGIN must see the appends of the previous attempt.
             settings.rounds().flush();
             bridge.begin(runner.target(), begin, sink);
-        } else if (effect instanceof CopyEffect.SetLogStart set) {
-            bridge.setLogStart(runner.target(), set, sink);
-        } else if (effect instanceof CopyEffect.CheckTail check) {
-            asker.checkTail(name(runner), check, event -> compareTail(runner, check, event, sink));
-        } else if (effect instanceof CopyEffect.ListOffsets list) {
-            asker.listOffsets(name(runner), list, sink);
-        } else if (effect instanceof CopyEffect.RefreshSource) {
-            settings.refresh().run();
-        } else if (effect instanceof CopyEffect.Schedule timer) {
-            queue.schedule(
+}
+case CopyEffect.SetLogStart set -> bridge.setLogStart(runner.target(), set, sink);
+case CopyEffect.CheckTail check -> asker.checkTail(name(runner), check, event -> compareTail(runner, check, event, sink));
+case CopyEffect.ListOffsets list -> asker.listOffsets(name(runner), list, sink);
+case CopyEffect.RefreshSource _ -> settings.refresh().run();
+case CopyEffect.Schedule timer -> queue.schedule(
                     () -> runner.handle(new CopyEvent.TimerFired(timer.attempt())),
                     settings.limited().retryDelay(runner.target().partition().topicId(), timer.delayMs()));
-        } else {
-            throw new IllegalStateException("effect without the records it speaks of: " + effect);
-        }
+case CopyEffect.Append _, CopyEffect.Report _ -> throw new IllegalStateException("an effect that needs the records or the listener of its runner: " + effect);
+}
     }
 
     private void compareTail(CopyRunner runner, CopyEffect.CheckTail check, CopyEvent event, Consumer<CopyEvent> sink) {

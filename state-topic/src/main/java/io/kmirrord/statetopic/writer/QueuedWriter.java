@@ -143,28 +143,25 @@ public final class QueuedWriter implements StateWriter {
                 return;
             }
             long startNanos = System.nanoTime();
-            Attempt attempt = delivery.attempt(group);
-            if (attempt instanceof Attempt.Done) {
-                LOG.debug("Delivered {} writes in {} ms", group.size(), (System.nanoTime() - startNanos) / 1_000_000);
-                group.forEach(pending -> pending.done().complete(null));
-                return;
+            switch (delivery.attempt(group)) {
+                case Attempt.Again(Throwable cause) -> {
+                    if (again(group, failures, cause)) {
+                        continue;
+                    }
+                }
+                case Attempt.Done _ -> {
+                    LOG.debug("Delivered {} writes in {} ms", group.size(), (System.nanoTime() - startNanos) / 1_000_000);
+                    group.forEach(pending -> pending.done().complete(null));
+                }
+                case Attempt.HandedOver _ -> {}
+                case Attempt.Fenced _ -> {
+                    fenced = true;
+                    LOG.error("{}", fencedException().getMessage());
+                    fail(group, fencedException());
+                }
+                case Attempt.Refused(StateTopicException failure) -> refuse(group, failure);
             }
-            if (attempt instanceof Attempt.HandedOver) {
-                return;
-            }
-            if (attempt instanceof Attempt.Fenced) {
-                fenced = true;
-                LOG.error("{}", fencedException().getMessage());
-                fail(group, fencedException());
-                return;
-            }
-            if (attempt instanceof Attempt.Refused it) {
-                refuse(group, it.failure());
-                return;
-            }
-            if (attempt instanceof Attempt.Again it && !again(group, failures, it.cause())) {
-                return;
-            }
+            return;
         }
     }
 

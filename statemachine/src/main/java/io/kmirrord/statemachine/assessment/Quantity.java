@@ -64,14 +64,15 @@ public sealed interface Quantity {
         for (Quantity part : parts) {
             // Offsets come from other hosts: a damaged one must not wrap the sum around.
             total += Math.min(part.lowerBound(), Long.MAX_VALUE - total);
-            if (part instanceof Exact exact) {
-                oldestMs = Math.min(oldestMs, exact.asOfMs());
-            } else if (part instanceof AtLeast one) {
+switch (part) {
+case Exact exact -> oldestMs = Math.min(oldestMs, exact.asOfMs());
+case AtLeast one -> {
                 oldestMs = Math.min(oldestMs, one.asOfMs());
                 bound = bound == null ? one : bound;
-            } else if (part instanceof Unknown one && unknown == null) {
-                unknown = one;
-            }
+}
+case Unknown one -> unknown = unknown == null ? one : unknown;
+
+}
         }
         if (unknown != null) {
             return oldestMs == Long.MAX_VALUE ? unknown : new AtLeast(total, oldestMs, unknown.reason());

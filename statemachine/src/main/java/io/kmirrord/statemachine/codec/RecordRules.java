@@ -179,11 +179,10 @@ record RecordRules(long writtenMs) {
     }
 
     private void check(String name, Object value) {
-        if (value instanceof Record record) {
-            check(record);
-        } else if (value instanceof Collection<?> all) {
-            all.forEach(one -> check(name, one));
-        } else if (value instanceof Map<?, ?> map) {
+switch (value) {
+case Record record -> check(record);
+case Collection<?> all -> all.forEach(one -> check(name, one));
+case Map<?, ?> map -> {
             if (name.equals("counts") && map.size() > MOST_REASONS) {
                 throw new IllegalArgumentException(
                         name + " has " + map.size() + " entries; accepted: up to " + MOST_REASONS);
@@ -192,14 +191,16 @@ record RecordRules(long writtenMs) {
                 check(name, key);
                 check(name, content);
             });
-        } else {
+}
+default -> {
             Rule rule = RULES.getOrDefault(name, other(value));
             if (rule != null && !rule.test().test(value)) {
                 throw new IllegalArgumentException(
                         name + " is '" + Printable.line(value.toString()) + "'; accepted: " + rule.accepted());
             }
             checkGrowth(name, value);
-        }
+}
+}
     }
 
     private void checkGrowth(String name, Object value) {

@@ -248,15 +248,14 @@ public final class StateCodec {
     }
 
     private static JsonNode printable(JsonNode node, boolean keepsLines) {
-        if (node instanceof TextNode text) {
-            return TextNode.valueOf(keepsLines ? Printable.lines(text.textValue()) : Printable.line(text.textValue()));
-        }
-        if (node instanceof ArrayNode array) {
+return switch (node) {
+case TextNode text -> TextNode.valueOf(keepsLines ? Printable.lines(text.textValue()) : Printable.line(text.textValue()));
+case ArrayNode array -> {
             ArrayNode all = MAPPER.createArrayNode();
             array.forEach(one -> all.add(printable(one, keepsLines)));
-            return all;
-        }
-        if (node instanceof ObjectNode object) {
+            yield all;
+}
+case ObjectNode object -> {
             ObjectNode all = MAPPER.createObjectNode();
             object.properties()
                     .forEach(field -> all.set(
@@ -264,9 +263,10 @@ public final class StateCodec {
                             printable(
                                     field.getValue(),
                                     keepsLines || field.getKey().equals(DETAILS))));
-            return all;
-        }
-        return node;
+            yield all;
+}
+default -> node;
+};
     }
 
     private static final class UnreadableException extends Exception {

@@ -25,9 +25,6 @@ public sealed interface DaemonRequest extends RecordValue {
                     .sorted()
                     .toList();
         }
-
-        /** Calls the method for this type: a type that the coordinator does not serve does not compile. */
-        void serve(RecordKey.Request key, Coordinator coordinator);
     }
 
     /** Request to the daemon of one node. */
@@ -118,11 +115,6 @@ public sealed interface DaemonRequest extends RecordValue {
         public PromoteRequest {
             topics = List.copyOf(topics);
         }
-
-        @Override
-        public void serve(RecordKey.Request key, Coordinator coordinator) {
-            coordinator.serve(key, this);
-        }
     }
 
     /**
@@ -148,11 +140,6 @@ public sealed interface DaemonRequest extends RecordValue {
         public boolean afterStop() {
             return stoppedMs != BEFORE_STOP;
         }
-
-        @Override
-        public void serve(RecordKey.Request key, Coordinator coordinator) {
-            coordinator.serve(key, this);
-        }
     }
 
     /**
@@ -169,11 +156,6 @@ public sealed interface DaemonRequest extends RecordValue {
 
         public SwitchoverCheck {
             topics = List.copyOf(topics);
-        }
-
-        @Override
-        public void serve(RecordKey.Request key, Coordinator coordinator) {
-            coordinator.serve(key, this);
         }
     }
 
@@ -239,12 +221,7 @@ public sealed interface DaemonRequest extends RecordValue {
      * Request to discover new topics and partitions, and to sync groups, configs and ACLs, immediately. The response is a
      * {@link SyncOutcome}.
      */
-    record SyncRequest(long expiresMs) implements CoordinatorRequest {
-        @Override
-        public void serve(RecordKey.Request key, Coordinator coordinator) {
-            coordinator.serve(key, this);
-        }
-    }
+    record SyncRequest(long expiresMs) implements CoordinatorRequest {}
 
     /**
      * Compare the source with the destination, and change nothing. The outcome's details are those of
@@ -258,11 +235,6 @@ public sealed interface DaemonRequest extends RecordValue {
             topics = List.copyOf(topics);
             subjects = List.copyOf(subjects);
         }
-
-        @Override
-        public void serve(RecordKey.Request key, Coordinator coordinator) {
-            coordinator.serve(key, this);
-        }
     }
 
     /**
@@ -275,20 +247,10 @@ public sealed interface DaemonRequest extends RecordValue {
         public SurveyRequest {
             topics = List.copyOf(topics);
         }
-
-        @Override
-        public void serve(RecordKey.Request key, Coordinator coordinator) {
-            coordinator.serve(key, this);
-        }
     }
 
     /** Evaluate the readiness for a disaster, and change nothing. The outcome's details are those of {@code ReadinessCodec}. */
-    record ReadinessRequest(long expiresMs) implements CoordinatorRequest {
-        @Override
-        public void serve(RecordKey.Request key, Coordinator coordinator) {
-            coordinator.serve(key, this);
-        }
-    }
+    record ReadinessRequest(long expiresMs) implements CoordinatorRequest {}
 
     /**
      * Find a transactionally consistent recovery point, and fail over to it. The outcome is done once the partitions may open,
@@ -312,10 +274,9 @@ public sealed interface DaemonRequest extends RecordValue {
             topics = List.copyOf(topics);
         }
 
-        @Override
-        public void serve(RecordKey.Request key, Coordinator coordinator) {
-            coordinator.serve(
-                    key, new ScopedFailover(topics, List.of(), ScopedFailover.UNCONFIRMED, preview, expiresMs));
+        /** Returns the same request with the default of each option. */
+        public ScopedFailover scoped() {
+            return new ScopedFailover(topics, List.of(), ScopedFailover.UNCONFIRMED, preview, expiresMs);
         }
     }
 
@@ -347,11 +308,6 @@ public sealed interface DaemonRequest extends RecordValue {
         public ScopedFailover {
             topics = List.copyOf(topics);
             excludes = List.copyOf(excludes);
-        }
-
-        @Override
-        public void serve(RecordKey.Request key, Coordinator coordinator) {
-            coordinator.serve(key, this);
         }
     }
 

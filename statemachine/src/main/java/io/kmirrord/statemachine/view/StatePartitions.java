@@ -37,17 +37,13 @@ public final class StatePartitions {
 
     /** Returns the partition that stores a record. */
     public static int of(RecordKey key) {
-        if (key instanceof RecordKey.MirrorPartitionState state) {
-            return of(state.id());
-        }
-        if (key instanceof RecordKey.Verification verification) {
-            return of(verification.id());
-        }
-        if (key instanceof RecordKey.Heartbeat heartbeat) {
-            return Math.floorMod(heartbeat.nodeId(), COUNT);
-        }
+return switch (key) {
+case RecordKey.MirrorPartitionState state -> of(state.id());
+case RecordKey.Verification verification -> of(verification.id());
+case RecordKey.Heartbeat heartbeat -> Math.floorMod(heartbeat.nodeId(), COUNT);
         // The other keys describe the whole state topic.
-        return key instanceof RecordKey.OfMirror it ? of(it.mirror()) : 0;
+default -> key instanceof RecordKey.OfMirror it ? of(it.mirror()) : 0;
+};
     }
 
     /** FNV-1a over the bytes, mixed so that every bit counts in the remainder. */

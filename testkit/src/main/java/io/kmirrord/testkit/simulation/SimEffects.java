@@ -46,67 +46,65 @@ final class SimEffects {
         }
         SimBridge bridge = new SimBridge(cluster, options);
         SimCluster source = simulation.other(cluster);
-        if (effect instanceof Effect.PersistState || effect instanceof Effect.AnnounceState) {
-            write(daemon, effect);
-        } else if (effect instanceof Effect.ReadSourcePosition) {
+switch (effect) {
+case Effect.PersistState _, Effect.AnnounceState _ -> write(daemon, effect);
+case Effect.ReadSourcePosition _ -> {
             SimLog log = source.leaderLog();
             answer(daemon, log == null ? unreachable(id) : position(id, cluster, source, log));
-        } else if (effect instanceof Effect.PutFence it) {
+}
+case Effect.PutFence it -> {
             int seen = source.leaderEpoch;
             Failure refused = bridge.putFence(id.generation(), it.phase(), it.decideStop(), seen);
             int stopEpoch = it.decideStop() && cluster.fence != null ? cluster.fence.stopEpoch() : -1;
             answer(daemon, refused, new Event.FencePut(id, stopEpoch));
-        } else if (effect instanceof Effect.DescribeLog) {
-            answer(daemon, new Event.LogDescribed(id, describe(cluster)));
-        } else if (effect instanceof Effect.AskSourceEpoch it) {
+}
+case Effect.DescribeLog _ -> answer(daemon, new Event.LogDescribed(id, describe(cluster)));
+case Effect.AskSourceEpoch it -> {
             SimLog log = source.leaderLog();
             EpochStart end = log == null ? null : log.endOffsetFor(it.epoch());
             answer(daemon, end == null ? unreachable(id) : new Event.EpochAnswered(id, end.epoch(), end.startOffset()));
-        } else if (effect instanceof Effect.MeasureCut it) {
-            answer(daemon, measure(id, cluster, source, it.fromOffset()));
-        } else if (effect instanceof Effect.Salvage it) {
+}
+case Effect.MeasureCut it -> answer(daemon, measure(id, cluster, source, it.fromOffset()));
+case Effect.Salvage it -> {
             salvage(cluster, it.fromOffset());
             long saved = leaderEnd(cluster) - it.fromOffset();
             answer(daemon, new Event.Salvaged(id, leaderEnd(cluster), saved, saved));
-        } else if (effect instanceof Effect.Truncate it) {
+}
+case Effect.Truncate it -> {
             Failure refused = bridge.truncate(id.generation(), it.offset(), it.savedTo(), it.nextEpoch());
             answer(daemon, refused, new Event.CutDone(id, leaderEnd(cluster)));
-        } else if (effect instanceof Effect.RestartAt it) {
-            answer(
+}
+case Effect.RestartAt it -> answer(
                     daemon,
                     bridge.restartAt(id.generation(), it.offset(), it.savedTo(), source),
                     new Event.CutDone(id, leaderEnd(cluster)));
-        } else if (effect instanceof Effect.AwaitBarrier it) {
-            await(daemon, bridge.barrierReached(it.offset(), it.allReplicas()), new Event.BarrierReached(id));
-        } else if (effect instanceof Effect.CompareTail it) {
-            answer(daemon, compareTail(it, cluster, source));
-        } else if (effect instanceof Effect.RaiseEpoch it) {
+case Effect.AwaitBarrier it -> await(daemon, bridge.barrierReached(it.offset(), it.allReplicas()), new Event.BarrierReached(id));
+case Effect.CompareTail it -> answer(daemon, compareTail(it, cluster, source));
+case Effect.RaiseEpoch it -> {
             if (cluster.ensureEpoch(it.minEpoch())) {
                 simulation.leadershipChanged(cluster);
             }
             answer(daemon, new Event.EpochRaised(id));
-        } else if (effect instanceof Effect.StartFetcher it) {
-            startFetcher(daemon, bridge, it);
-        } else if (effect instanceof Effect.StopFetcher) {
+}
+case Effect.StartFetcher it -> startFetcher(daemon, bridge, it);
+case Effect.StopFetcher _ -> {
             daemon.fetcher = null;
             answer(daemon, new Event.FetcherStopped(id));
-        } else if (effect instanceof Effect.AwaitHighWatermark) {
+}
+case Effect.AwaitHighWatermark _ -> {
             cluster.power.flush(SimPower.Flush.POSITION);
             await(daemon, bridge.highWatermark() == leaderEnd(cluster), mirroredEnd(id, cluster));
-        } else if (effect instanceof Effect.AbortOpen) {
-            appendAndAwait(daemon, bridge, true);
-        } else if (effect instanceof Effect.PutMark it) {
-            putMark(daemon, bridge, it);
-        } else if (effect instanceof Effect.FindMark it) {
-            answer(daemon, new Event.MarkPut(id, bridge.findMark(it.lmo())));
-        } else if (effect instanceof Effect.OpenPartition it) {
-            open(daemon, bridge, it);
-        } else if (effect instanceof Effect.ScheduleRetry it) {
+}
+case Effect.AbortOpen _ -> appendAndAwait(daemon, bridge, true);
+case Effect.PutMark it -> putMark(daemon, bridge, it);
+case Effect.FindMark it -> answer(daemon, new Event.MarkPut(id, bridge.findMark(it.lmo())));
+case Effect.OpenPartition it -> open(daemon, bridge, it);
+case Effect.ScheduleRetry it -> {
             daemon.timers.add(new SimDaemon.Timer(simulation.nowMs() + it.delayMs(), id));
             done(daemon, null);
-        } else {
-            done(daemon, null);
-        }
+}
+case Effect.ReportFailure _, Effect.ReportGap _ -> done(daemon, null);
+}
     }
 
     private void write(SimDaemon daemon, Effect effect) {
