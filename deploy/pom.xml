@@ -105,29 +105,6 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- A library for a newer Java would pass the tests on JDK 25, and fail on a user's host. -->
-            <id>oldest-java</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <enforceBytecodeVersion>
-                  <maxJdkVersion>${maven.compiler.release}</maxJdkVersion>
-                  <ignoredScopes>
-                    <ignoredScope>test</ignoredScope>
-                  </ignoredScopes>
-                </enforceBytecodeVersion>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
@@ -204,6 +181,20 @@
               <arguments>
                 <argument>${project.basedir}/write-redirects</argument>
                 <argument>${project.build.directory}/redirects</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>control-files</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>${project.basedir}/write-control-files</argument>
+                <argument>${project.build.directory}/control-files</argument>
               </arguments>
             </configuration>
           </execution>
@@ -300,7 +291,7 @@
             </goals>
             <configuration>
               <name>kmirrord</name>
-              <controlDir>${project.basedir}/deb/kmirrord</controlDir>
+              <controlDir>${project.build.directory}/control-files</controlDir>
               <deb>${project.build.directory}/kmirrord.deb</deb>
               <dataSet>
                 <data>

@@ -27,7 +27,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last one is the default. Some tests run the packages and a broker on the oldest supported Java.
+          # The last one is the default. Some tests run a broker on the oldest supported Java.
           java-version: |
             17
             25

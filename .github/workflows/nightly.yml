@@ -89,7 +89,7 @@ jobs:
             !it/target/it/**/0000*.log
           retention-days: 14
 
-  # The commands of the README, from a clean clone and without root. JDK 25 builds, and the tests run on each supported Java.
+  # The commands of the README, from a clean clone and without root. The brokers of the tests run on each supported Java.
   readme:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -109,4 +109,4 @@ jobs:
             ${{ matrix.java }}
             25
       - run: cli/mirrorctl demo
-      - run: ./mvnw -B verify "-Djvm=$JAVA_HOME_${{ matrix.java }}_X64/bin/java"
+      - run: KMIRRORD_TEST_BROKER_JAVA="$JAVA_HOME_${{ matrix.java }}_X64" ./mvnw -B verify

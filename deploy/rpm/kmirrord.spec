@@ -7,10 +7,10 @@ Summary: %{deb_summary}
 License: Apache-2.0
 BuildArch: noarch
 AutoReqProv: no
-Requires: (jre-17-headless or jre-21-headless or jre-25-headless)
 Requires: systemd >= 246
 Requires(pre): systemd
 Suggests: kmirrord-bridge
+Suggests: jre-25-headless
 # rpmbuild 4.19 and later require the owners of the files.
 Provides: user(kmirrord) group(kmirrord)
 
@@ -21,6 +21,10 @@ Provides: user(kmirrord) group(kmirrord)
 cp -a %{_topdir}/data/. %{buildroot}
 
 %pre
+if [ "$1" -gt 1 ]; then
+    set -- upgrade
+%include %{_topdir}/preinst
+fi
 systemd-sysusers --replace=/usr/lib/sysusers.d/kmirrord.conf - <<'USERS'
 %include %{_topdir}/data/usr/lib/sysusers.d/kmirrord.conf
 USERS

@@ -6,7 +6,7 @@ Release: 1
 Summary: Stand-in for the packages of an RPM distribution
 License: Apache-2.0
 BuildArch: noarch
-Provides: /bin/sh coreutils findutils grep jre-17-headless
+Provides: /bin/sh coreutils findutils grep
 Provides: systemd = 252
 
 %description

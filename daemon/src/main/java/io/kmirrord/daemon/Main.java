@@ -50,7 +50,7 @@ public final class Main {
               -V, --version   Print the version and the commit, and exit.
 
             Environment:
-              JAVA_HOME          Java 17 or later. Default: the java on PATH.
+              JAVA_HOME          Java 25 or later. Default: the first on PATH or in /usr/lib/jvm.
               KMIRRORD_OPTIONS   File of JVM options, one per line. Default: etc/jvm.options of
                                  the installation, or /etc/kmirrord/jvm.options.
               KMIRRORD_LOGGING   Log4j 2 configuration file. Default: log to stdout.

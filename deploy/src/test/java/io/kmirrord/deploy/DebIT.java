@@ -52,11 +52,11 @@ final class DebIT {
     @Tag("push")
     void theControlFilesDescribeThePackages() throws IOException, InterruptedException {
         assertThat(info("kmirrord"))
-                .contains("Package: kmirrord\n", "Architecture: all\n", "java17-runtime-headless")
+                .contains("Package: kmirrord\n", "Architecture: all\n", "java25-runtime-headless")
                 .containsPattern("Version: \\d+\\.\\d+\\.\\d+\n");
         assertThat(info("kmirrord-bridge"))
                 .contains("Package: kmirrord-bridge\n")
-                .doesNotContain("java17");
+                .doesNotContain("java25");
         for (String name : Packages.NAMES) {
             assertThat(contents(name)).isNotEmpty().allMatch(line -> line.split(" ", 3)[1].equals("root/root"));
         }

@@ -35,6 +35,7 @@ final class ImageFilesIT {
     void everySourceOfACopyInstructionIsOneFileOfTheContext(String dockerfile) throws IOException {
         List<String> copies = Files.readAllLines(ROOT.resolve(dockerfile)).stream()
                 .filter(line -> line.startsWith("ADD ") || line.startsWith("COPY "))
+.filter(line -> !line.startsWith("COPY --from="))
                 .map(line -> line.split(" ", -1)[1])
                 .toList();
         assertThat(copies).isNotEmpty().allSatisfy(pattern -> {
@@ -49,13 +50,13 @@ final class ImageFilesIT {
     @Test
     void everyExternalImageIsPinnedByDigest() throws IOException {
         List<String> named = new ArrayList<>();
-        for (String file : List.of("kmirrord/Dockerfile", "kafka/Dockerfile", "compose.yaml")) {
+        for (String file : List.of("kmirrord/Dockerfile", "kafka/Dockerfile", "strimzi/Dockerfile", "compose.yaml")) {
             Files.readAllLines(ROOT.resolve("docker").resolve(file)).stream()
                     .map(String::strip)
                     .filter(line -> line.matches("ARG [A-Z]+_IMAGE=.*|FROM [^$].*|image: (?!kmirrord-demo).*"))
                     .forEach(named::add);
         }
-        assertThat(named).hasSize(5).allMatch(line -> line.matches(".*:[0-9v].*@sha256:[0-9a-f]{64}"));
+        assertThat(named).hasSize(6).allMatch(line -> line.matches(".*:[0-9v].*@sha256:[0-9a-f]{64}"));
     }
 
     @Test

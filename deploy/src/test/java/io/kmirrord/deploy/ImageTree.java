@@ -46,7 +46,7 @@ record ImageTree(Path dir, Map<String, String> environment) {
             String[] words = line.split("[ =]", -1);
             if (line.startsWith("ADD ")) {
                 Tool.output("sh", "-c", "cd .. && tar -xzf " + words[1] + " -C \"$0\"", dir + words[2]);
-            } else if (line.startsWith("COPY ")) {
+            } else if (line.startsWith("COPY ") && !line.startsWith("COPY --from=java ")) {
                 Files.copy(ROOT.resolve(words[1]), Path.of(dir + words[2]));
             } else if (line.startsWith("ENV ")) {
                 environment.put(words[1], words[2]);

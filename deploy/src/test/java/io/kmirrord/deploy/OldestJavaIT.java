@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The packages are built with a newer JDK than the oldest that a broker's host can have. */
+/** A broker can have an older Java than the daemon and mirrorctl need. */
 @Tag("push")
 final class OldestJavaIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
@@ -34,10 +34,11 @@ final class OldestJavaIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    void thePackagedProgramsReplicateAndFailOverOnJava17() throws Exception {
+    void thePackagedProgramsReplicateAndFailOverWithABrokerOnJava17() throws Exception {
         Path java17 =
                 Jdks.find(17).orElseGet(() -> Assumptions.abort("No JDK 17 found: install one and set JAVA_HOME_17"));
         Archives archives = new Archives(CLUSTERS);
+        // The programs skip the broker's Java, and find their own.
         archives.javaHome(java17);
         Bridges bridges = archives.bridges();
         List<KafkaCluster> both = CLUSTERS.both(
@@ -53,7 +54,7 @@ final class OldestJavaIT {
         archives.name(east, client);
         archives.profiles(east).write("west", Map.of("bootstrap.servers", west.bootstrapServers()));
         SupervisedProcess daemon = archives.daemon(east, bridges, client);
-        assertThat(archives.succeed("east --version")).contains("Java 17.");
+        assertThat(archives.succeed("east --version")).contains("Java " + Runtime.version().feature());
         archives.succeed("east create west --source west --topics orders");
         Archives.awaitLog(daemon, "the state topic __mirror_state is open");
         archives.succeed("east start west --timeout 3m");

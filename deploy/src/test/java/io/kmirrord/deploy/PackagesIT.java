@@ -129,7 +129,7 @@ final class PackagesIT {
         ProcessBuilder command = new ProcessBuilder(root.resolve("bin/kmirrord").toString(), settings.toString());
         command.environment().putAll(JAVA);
         // Only newer JDKs warn about the native library that the daemon loads.
-        Jdks.find(25).ifPresent(home -> command.environment().put("JAVA_HOME", home.toString()));
+        command.environment().putAll(JAVA);
         command.environment().put("STATE_DIRECTORY", folder.toString());
         Path log = folder.resolve("daemon.log");
         Process daemon =
@@ -168,8 +168,8 @@ final class PackagesIT {
                     Map.of("JAVA_HOME", "/nowhere"),
                     List.of(root.resolve("bin").resolve(program).toString()));
             assertThat(noJava.output())
-                    .isEqualTo(program + ": no Java found (/nowhere/bin/java): install a Java 17 or later, or set"
-                            + " JAVA_HOME\n");
+                    .startsWith("kmirrord: JAVA_HOME is /nowhere, which has no bin/java.")
+.hasLineCount(1);
             assertThat(noJava.exitCode()).isEqualTo(1);
         }
         Tool noOptions = Tool.run(

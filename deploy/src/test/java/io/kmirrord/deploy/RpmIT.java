@@ -56,7 +56,7 @@ final class RpmIT {
 
     private static void install(Host host) throws IOException, InterruptedException {
         assertThat(host.run("rpm --install current/*.rpm").output())
-                .contains("Failed dependencies", "jre-17-headless", "systemd >= 246");
+                .contains("Failed dependencies", "systemd >= 246");
         host.ok("systemd-sysusers --inline 'u kafka -'; rpm --install " + BASE_SYSTEM);
 
         assertThat(host.ok("rpm --install current/*.rpm")).doesNotContain("warning", "kmirrord:", "kmirrord-bridge:");

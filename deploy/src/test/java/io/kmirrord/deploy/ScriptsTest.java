@@ -23,6 +23,7 @@ final class ScriptsTest {
             Path.of("package"),
             Path.of("write-redirects"),
             Path.of("write-archive-files"),
+            Path.of("write-control-files"),
             Path.of("build-info", "write-commit"),
             Path.of("..", "cli", "mirrorctl"),
             Path.of("..", "bench", "run"));

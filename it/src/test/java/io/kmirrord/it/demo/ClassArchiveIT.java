@@ -45,7 +45,7 @@ class ClassArchiveIT {
     }
 
     /** Runs the commands of a mirror's lifecycle with a JVM option that names a file, and returns the lines of these files. */
-    private static List<String> life(InstalledMirrorctl mirrorctl, String javaHome, String mirror, String option)
+    private static List<String> life(InstalledMirrorctl mirrorctl, String mirror, String option)
             throws IOException {
         Records.create(source, mirror, 1, 1);
         Records.write(source, mirror, 1, 10);
@@ -63,7 +63,7 @@ class ClassArchiveIT {
                 "plan failover NAME",
                 "failover NAME --yes")) {
             mirrorctl.seconds(
-                    Map.of("JAVA_HOME", javaHome, "JDK_JAVA_OPTIONS", option + file),
+                    Map.of("JDK_JAVA_OPTIONS", option + file),
                     line.replace("NAME", mirror).split(" ", -1));
             lines.addAll(Files.readAllLines(file));
             Files.delete(file);
@@ -74,17 +74,15 @@ class ClassArchiveIT {
     @Test
     void commandsLoadNearlyAllClassesFromTheArchive(@TempDir Path dir) throws IOException {
         if (Boolean.getBoolean("golden.update")) {
-            // Later versions record lines that Java 17 rejects.
             List<String> recorded =
-                    life(install(dir.resolve("recording")), java17(), "recorded", "-XX:DumpLoadedClassList=");
+                    life(install(dir.resolve("recording")), "recorded", "-XX:DumpLoadedClassList=");
             Files.write(
                     InstalledMirrorctl.deploy().resolve("mirrorctl.classlist"),
                     recorded.stream().distinct().sorted().toList());
         }
         List<String> loaded = life(
                 install(dir.resolve("installed")).withArchive(),
-                System.getProperty("java.home"),
-                "archived",
+"archived",
                 "-Xlog:class+load:file=");
         for (String prefix : List.of("io.kmirrord.", "org.apache.kafka.", "com.fasterxml.")) {
             List<String> classes =
@@ -96,19 +94,6 @@ class ClassArchiveIT {
                     .isGreaterThan(classes.size() * 8L / 10);
         }
         assertThat(loaded).noneMatch(line -> line.contains("org.apache.logging"));
-    }
-
-    @Test
-    void java17CreatesAnArchiveFromTheSameList(@TempDir Path dir) throws IOException {
-        InstalledMirrorctl mirrorctl = install(dir);
-        mirrorctl.seconds(Map.of("JAVA_HOME", java17()), "--create-class-archive");
-        assertThat(archive(mirrorctl)).isNotEmptyFile();
-    }
-
-    private static String java17() throws IOException {
-        return Jdks.find(17)
-                .orElseGet(() -> Assumptions.abort("No JDK 17 found: install one and set JAVA_HOME_17"))
-                .toString();
     }
 
     @Test

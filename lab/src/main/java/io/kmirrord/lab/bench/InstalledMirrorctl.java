@@ -45,10 +45,10 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
     static InstalledMirrorctl copyTo(Path home, String bootstrapServers, List<Path> entries) {
         try {
             Path lib = Files.createDirectories(home.resolve("lib"));
-            Files.copy(
-                    deploy().resolve("bin/mirrorctl"),
-                    Files.createDirectories(home.resolve("bin")).resolve("mirrorctl"),
-                    StandardCopyOption.COPY_ATTRIBUTES);
+            Path bin = Files.createDirectories(home.resolve("bin"));
+            for (String script : List.of("mirrorctl", "kmirrord-java")) {
+                Files.copy(deploy().resolve("bin").resolve(script), bin.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
+            }
             Files.copy(
                     deploy().resolve("mirrorctl.classlist"),
                     Files.createDirectories(home.resolve("archive")).resolve("mirrorctl.classlist"));
