@@ -35,7 +35,7 @@ final class ImageFilesIT {
     void everySourceOfACopyInstructionIsOneFileOfTheContext(String dockerfile) throws IOException {
         List<String> copies = Files.readAllLines(ROOT.resolve(dockerfile)).stream()
                 .filter(line -> line.startsWith("ADD ") || line.startsWith("COPY "))
-.filter(line -> !line.startsWith("COPY --from="))
+                .filter(line -> !line.startsWith("COPY --from="))
                 .map(line -> line.split(" ", -1)[1])
                 .toList();
         assertThat(copies).isNotEmpty().allSatisfy(pattern -> {

@@ -32,7 +32,8 @@ final class JavaUpgradeIT {
     @Timeout(900)
     void anUpgradeWithoutJava25ChangesNothingAndSucceedsOnceTheServiceHasIt(String format) throws Exception {
         Host.assumePossible(folder);
-        Path java17 = Jdks.find(17).orElseGet(() -> Assumptions.abort("No JDK 17 found: install one and set JAVA_HOME_17"));
+        Path java17 =
+                Jdks.find(17).orElseGet(() -> Assumptions.abort("No JDK 17 found: install one and set JAVA_HOME_17"));
         try (Host host = Host.boot(folder.resolve("host"))) {
             copyPackages(host);
             leaveOnly(java17, host);
@@ -53,12 +54,14 @@ final class JavaUpgradeIT {
             assertThat(host.ok(DAEMON)).isEqualTo(daemon);
             assertThat(host.ok(FILES)).isEqualTo(files);
 
-            Files.writeString(host.path("/etc/kmirrord/main.env"), "# Not the broker's\r\nJAVA_HOME=\"/opt/java25\"\r\n");
+            Files.writeString(
+                    host.path("/etc/kmirrord/main.env"), "# Not the broker's\r\nJAVA_HOME=\"/opt/java25\"\r\n");
             host.ok(upgrade);
             assertThat(host.ok(DAEMON)).contains("ActiveState=active").isNotEqualTo(daemon);
 
             host.ok("rm /etc/kmirrord/main.env; ln -s /opt/java25 /usr/lib/jvm/new; systemctl restart kmirrord@main");
-            assertThat(host.ok("mirrorctl --version")).contains("Java " + Runtime.version().feature());
+            assertThat(host.ok("mirrorctl --version"))
+                    .contains("Java " + Runtime.version().feature());
             assertThat(host.ok("java -fullversion")).contains("\"17.");
         }
     }
@@ -75,7 +78,11 @@ final class JavaUpgradeIT {
         Tool.output("src/test/sh/newer-package", Packages.deb("kmirrord").toString(), next.toString());
         Path released = Path.of(build.output().strip(), "kmirrord.deb");
         // The release's own scripts build its RPM.
-        Tool.output("sh", "-c", "git -C .. archive " + RELEASE + " deploy/rpm LICENSE | tar -x -C \"$0\"", folder.toString());
+        Tool.output(
+                "sh",
+                "-c",
+                "git -C .. archive " + RELEASE + " deploy/rpm LICENSE | tar -x -C \"$0\"",
+                folder.toString());
         copy(released, folder.resolve("deploy/rpm/build"), host.path("/root/released"));
         copy(next, Path.of("rpm/build"), host.path("/root/next"));
     }

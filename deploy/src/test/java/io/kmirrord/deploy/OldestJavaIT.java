@@ -54,7 +54,8 @@ final class OldestJavaIT {
         archives.name(east, client);
         archives.profiles(east).write("west", Map.of("bootstrap.servers", west.bootstrapServers()));
         SupervisedProcess daemon = archives.daemon(east, bridges, client);
-        assertThat(archives.succeed("east --version")).contains("Java " + Runtime.version().feature());
+        assertThat(archives.succeed("east --version"))
+                .contains("Java " + Runtime.version().feature());
         archives.succeed("east create west --source west --topics orders");
         Archives.awaitLog(daemon, "the state topic __mirror_state is open");
         archives.succeed("east start west --timeout 3m");

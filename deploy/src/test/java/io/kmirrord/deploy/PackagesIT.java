@@ -3,12 +3,12 @@ package io.kmirrord.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.testkit.process.Jdks;
 import io.kmirrord.testkit.process.Poll;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -135,7 +135,7 @@ final class PackagesIT {
         Process daemon =
                 command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
-            URL metrics = new URL("http://127.0.0.1:" + port + "/metrics");
+            URL metrics = URI.create("http://127.0.0.1:" + port + "/metrics").toURL();
             boolean served = Poll.until(
                     Duration.ofSeconds(90),
                     () -> !daemon.isAlive() || page(metrics).contains("# TYPE kmirrord_"));
@@ -169,7 +169,7 @@ final class PackagesIT {
                     List.of(root.resolve("bin").resolve(program).toString()));
             assertThat(noJava.output())
                     .startsWith("kmirrord: JAVA_HOME is /nowhere, which has no bin/java.")
-.hasLineCount(1);
+                    .hasLineCount(1);
             assertThat(noJava.exitCode()).isEqualTo(1);
         }
         Tool noOptions = Tool.run(

@@ -55,8 +55,7 @@ final class RpmIT {
     }
 
     private static void install(Host host) throws IOException, InterruptedException {
-        assertThat(host.run("rpm --install current/*.rpm").output())
-                .contains("Failed dependencies", "systemd >= 246");
+        assertThat(host.run("rpm --install current/*.rpm").output()).contains("Failed dependencies", "systemd >= 246");
         host.ok("systemd-sysusers --inline 'u kafka -'; rpm --install " + BASE_SYSTEM);
 
         assertThat(host.ok("rpm --install current/*.rpm")).doesNotContain("warning", "kmirrord:", "kmirrord-bridge:");

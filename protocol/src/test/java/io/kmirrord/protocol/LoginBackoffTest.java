@@ -130,13 +130,13 @@ final class LoginBackoffTest {
         CompletableFuture<String> first = new CompletableFuture<>();
         CompletableFuture<String> others = new CompletableFuture<>();
         for (int i = 0; i < 9; i++) {
-            var unused = backoff.login(peer(i), () -> tried.getAndIncrement() == 0 ? first : others);
+            var _ = backoff.login(peer(i), () -> tried.getAndIncrement() == 0 ? first : others);
         }
         first.complete("ok");
         assertThat(tried).hasValue(9);
         pass(Duration.ofSeconds(11));
         login(backoff, 1, new CompletableFuture<>());
-        var unused = backoff.login(peer(2), () -> {
+        var _ = backoff.login(peer(2), () -> {
             tried.incrementAndGet();
             return others;
         });
@@ -149,7 +149,7 @@ final class LoginBackoffTest {
         CompletableFuture<String> first = new CompletableFuture<>();
         CompletableFuture<String> second = new CompletableFuture<>();
         login(backoff, 1, first);
-        var unused = backoff.login(peer(2), () -> {
+        var _ = backoff.login(peer(2), () -> {
             tried.incrementAndGet();
             return second;
         });
@@ -160,11 +160,11 @@ final class LoginBackoffTest {
 
     @Test
     void anAuthenticationThatThrowsDoesNotBlockTheNext() {
-        var unused = backoff.<String>login(peer(1), () -> {
+        var _ = backoff.<String>login(peer(1), () -> {
             throw new IllegalStateException("a defect");
         });
         AtomicInteger tried = new AtomicInteger();
-        var unusedToo = backoff.login(peer(1), () -> {
+        var _ = backoff.login(peer(1), () -> {
             tried.incrementAndGet();
             return CompletableFuture.completedFuture("ok");
         });

@@ -25,7 +25,7 @@ public final class AclScope {
 
     /** Throws {@link BadPatternException} for the first invalid pattern of these rules. */
     public static void check(List<AclRule> rules) {
-        List<Rule> unused = rules.stream().map(Rule::new).toList();
+        var _ = rules.stream().map(Rule::new).toList();
     }
 
     /** Returns whether an ACL is in scope. */

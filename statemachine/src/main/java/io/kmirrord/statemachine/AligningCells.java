@@ -21,11 +21,4 @@ interface AligningCells extends LedCells, Aligner.Owner {
             default -> LedCells.super.on(event);
         };
     }
-
-
-
-
-
-
-
 }

@@ -15,5 +15,4 @@ record EpochFencingCells(PartitionState.EpochFencing state, Now now) implements 
             default -> LedCells.super.on(event);
         };
     }
-
 }

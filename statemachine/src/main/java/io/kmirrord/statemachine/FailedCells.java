@@ -52,10 +52,6 @@ record FailedCells(PartitionState.Failed state, Now now) implements LedCells {
         };
     }
 
-
-
-
-
     /** Acts on a newer desired state. The operator has checked the failure, so the attempt count is reset. */
     private Step act(PartitionState.Led taken) {
         Core core = taken.core().withMemory(taken.core().memory().withFailures(0));

@@ -18,7 +18,8 @@ interface LedCells {
         return switch (event) {
             case Event.LeadershipGained it -> Leadership.gained(state(), it, now());
             case Event.LeadershipLost _ -> Leadership.lost(state());
-            case Event.DesiredStateChanged it -> DesiredStates.take(state(), it, taken -> DesiredStates.stopOrGoOn(taken, now()));
+            case Event.DesiredStateChanged it ->
+                DesiredStates.take(state(), it, taken -> DesiredStates.stopOrGoOn(taken, now()));
             case Event.EffectFailed it -> Entry.failed(state(), it.failure(), now());
             case Event.Result _ -> Step.reject(state(), event);
         };

@@ -23,9 +23,10 @@ public final class Machine {
         }
         return switch (state) {
             case Led led -> LedCells.of(led, now).on(event);
-            case PartitionState.Unknown _ -> event instanceof Event.LeadershipGained gained
-                    ? Leadership.gained(state, gained, now)
-                    : Step.ignore(state, "does not lead");
+            case PartitionState.Unknown unknown ->
+                event instanceof Event.LeadershipGained gained
+                        ? Leadership.gained(unknown, gained, now)
+                        : Step.ignore(state, "does not lead");
         };
     }
 

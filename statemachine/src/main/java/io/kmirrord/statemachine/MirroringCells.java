@@ -31,8 +31,6 @@ record MirroringCells(PartitionState.Mirroring state, Now now) implements LedCel
         };
     }
 
-
-
     private Step effectFailed(Event.EffectFailed event) {
         return event.failure().code() == FailureCode.LONG_PAUSE
                 ? LongPause.found(state, event.failure(), now)

@@ -21,7 +21,6 @@ record PausedCells(PartitionState.Paused state, Now now) implements LedCells {
         };
     }
 
-
     private Step act(PartitionState.Led taken) {
         Core core = taken.core();
         if (core.mustStop()) {

@@ -20,8 +20,6 @@ record StoppedCells(PartitionState.Stopped state, Now now) implements LedCells {
         };
     }
 
-
-
     private Step act(PartitionState.Led taken) {
         PartitionState.Stopped stopped = state.with(taken.core());
         return taken.core().hasNextGeneration()

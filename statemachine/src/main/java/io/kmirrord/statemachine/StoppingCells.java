@@ -20,18 +20,19 @@ record StoppingCells(PartitionState.Stopping state, Now now) implements LedCells
             case Event.FencePut it -> fencePut(it);
             case Event.EpochRaised it -> epochRaised(it);
             case Event.HighWatermarkReached it -> highWatermarkReached(it);
-            case Event.LogDescribed it -> rewind(StoppingStep.DESCRIBING, it, rewinder -> rewinder.logDescribed(it.log()));
+            case Event.LogDescribed it ->
+                rewind(StoppingStep.DESCRIBING, it, rewinder -> rewinder.logDescribed(it.log()));
             case Event.Salvaged it -> rewind(StoppingStep.SALVAGING, it, rewinder -> rewinder.salvaged(it));
             case Event.CutDone it -> rewind(StoppingStep.TRUNCATING, it, rewinder -> rewinder.cutDone(it));
             case Event.BarrierReached it -> rewind(StoppingStep.AWAITING_BARRIER, it, Rewinder::barrierReached);
-            case Event.OpenAborted it -> state.step() == StoppingStep.ABORTING ? StoppingSteps.marking(state) : Step.reject(state, it);
+            case Event.OpenAborted it ->
+                state.step() == StoppingStep.ABORTING ? StoppingSteps.marking(state) : Step.reject(state, it);
             case Event.MarkPut it -> markPut(it);
             case Event.PartitionOpened it -> partitionOpened(it);
             case Event.EffectFailed it -> effectFailed(it);
             default -> LedCells.super.on(event);
         };
     }
-
 
     private Step act(PartitionState.Stopping taken) {
         Rewind.Target target = taken.core().target();
@@ -76,17 +77,12 @@ record StoppingCells(PartitionState.Stopping state, Now now) implements LedCells
                 : new Rewinder(state, target, now).highWatermarkReached(event);
     }
 
-
-
-
-
     private Step rewind(StoppingStep step, Event event, Function<Rewinder, Step> job) {
         Rewind.Target target = state.core().target();
         return state.step() == step && target != null
                 ? job.apply(new Rewinder(state, target, now))
                 : Step.reject(state, event);
     }
-
 
     private Step markPut(Event.MarkPut event) {
         Memory memory = state.core().memory();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Applies every event to every state, and compares the result with a golden file. */
@@ -78,7 +78,9 @@ final class MatrixTest {
     void theSamplesCoverEveryStateAndEvent() {
         Map<StateName, Map<String, Set<String>>> matrix = matrix();
         assertThat(matrix.keySet()).containsExactly(StateName.values());
-        int events = (int) Stream.of(Event.class.getDeclaredClasses()).filter(Class::isRecord).count();
+        int events = (int) Stream.of(Event.class.getDeclaredClasses())
+                .filter(Class::isRecord)
+                .count();
         assertThat(matrix.values()).allSatisfy(row -> assertThat(row).hasSize(events));
     }
 

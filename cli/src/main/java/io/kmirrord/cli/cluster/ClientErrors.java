@@ -17,23 +17,23 @@ final class ClientErrors {
 
     /** Returns the exception to throw for the cause of a failed call. An unexpected cause is wrapped. */
     static RuntimeException of(Throwable cause) {
-return switch (cause) {
-case CliException refused -> refused;
-case StateTopicException failure -> of(failure);
-case ClientException failure -> of(failure);
-case AuthenticationException refused -> LoginProblems.of(refused);
-case AuthorizationException _ -> CliError.NOT_AUTHORIZED.with(text(cause));
-default -> {
-        if (cause instanceof ConfigException || cause.getCause() instanceof ConfigException) {
-            yield CliError.BAD_CLIENT_CONFIG.with(
-                    cause instanceof ConfigException ? text(cause) : text(cause.getCause()));
-        }
-        if (cause instanceof KafkaException) {
-            yield CliError.UNREACHABLE.with(text(cause));
-        }
-        yield new IllegalStateException("unexpected: " + cause, cause);
-}
-};
+        return switch (cause) {
+            case CliException refused -> refused;
+            case StateTopicException failure -> of(failure);
+            case ClientException failure -> of(failure);
+            case AuthenticationException refused -> LoginProblems.of(refused);
+            case AuthorizationException _ -> CliError.NOT_AUTHORIZED.with(text(cause));
+            default -> {
+                if (cause instanceof ConfigException || cause.getCause() instanceof ConfigException) {
+                    yield CliError.BAD_CLIENT_CONFIG.with(
+                            cause instanceof ConfigException ? text(cause) : text(cause.getCause()));
+                }
+                if (cause instanceof KafkaException) {
+                    yield CliError.UNREACHABLE.with(text(cause));
+                }
+                yield new IllegalStateException("unexpected: " + cause, cause);
+            }
+        };
     }
 
     private static CliException of(ClientException failure) {

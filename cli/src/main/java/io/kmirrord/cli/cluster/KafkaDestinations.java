@@ -76,7 +76,7 @@ public record KafkaDestinations(Consumer<String> notes) implements Destinations 
             try {
                 ConnectionCheck.explain(config).forEach(problem -> notes.accept("no response yet from " + problem));
             } catch (StateTopicException e) {
-                CompletableFuture<Void> unused = opening.thenAccept(StateTopic::close);
+                var _ = opening.thenAccept(StateTopic::close);
                 throw ClientErrors.of(e);
             }
         }

@@ -52,7 +52,7 @@ public record VerifyRequestPlan(String mirror, TopicPatterns patterns, Optional<
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR
      */
     public static List<StateRecord> withdrawn(StateView view, String mirror, long nowMs) {
-        var unused = MirrorSnapshot.definition(view, mirror);
+        var _ = MirrorSnapshot.definition(view, mirror);
         return view.openRequests(mirror, nowMs).entrySet().stream()
                 .filter(request -> request.getValue() instanceof DaemonRequest.VerifyRequest)
                 .map(request -> OpenRequests.tombstone(request.getKey()))

@@ -10,7 +10,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -115,7 +114,7 @@ final class Delivery {
             lost.forEach(part -> progress.accept("producing, " + part), (record, epoch) -> {
                 long offset = record.offset();
                 if (!present.contains(epoch, offset)) {
-                    Future<?> unused = producer.send(copy(record, epoch, origin, topic), (metadata, error) -> {
+                    var _ = producer.send(copy(record, epoch, origin, topic), (metadata, error) -> {
                         if (error == null) {
                             acknowledged.incrementAndGet();
                         } else if (failure.compareAndSet("", "offset " + offset + ": " + error)) {

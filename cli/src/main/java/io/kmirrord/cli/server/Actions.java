@@ -6,7 +6,6 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.plan.DefinitionLimits;
-import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.request.Arguments;
 import io.kmirrord.cli.request.Configure;
 import io.kmirrord.cli.request.Field;
@@ -45,7 +44,7 @@ record Actions(Invocation call, Input input) {
                 throw CliError.API_BAD_REQUEST.with("it changes no setting or pattern");
             }
             // An invalid setting is an error of the request, not a failed operation.
-            Plan unused = current.get().read(view -> edit.plan().decide(view, call.stamp()));
+            var _ = current.get().read(view -> edit.plan().decide(view, call.stamp()));
         }
         return state -> {
             try {

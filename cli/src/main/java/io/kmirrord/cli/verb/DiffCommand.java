@@ -56,7 +56,7 @@ final class DiffCommand extends MirrorVerb {
         try (var destination = open(false)) {
             Requests requests = new Requests(invocation(), destination, mirror, wait);
             long expiresMs = requests.expiresMs();
-            var unused = destination.readToEnd(view -> MirrorSnapshot.definition(view, mirror));
+            var _ = destination.readToEnd(view -> MirrorSnapshot.definition(view, mirror));
             RecordKey.Request key = requests.send(
                     stamp.operationId(), new DaemonRequest.DiffRequest(patterns.texts(), subjects, expiresMs));
             var outcome = requests.require(

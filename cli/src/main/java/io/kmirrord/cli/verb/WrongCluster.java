@@ -123,7 +123,7 @@ final class WrongCluster implements Destinations {
             call.note("still waiting for " + call.cluster().name().orElseThrow() + "; " + other.advice());
             return;
         }
-        CompletableFuture<Void> unused = opening.thenAccept(Destination::close);
+        var _ = opening.thenAccept(Destination::close);
         lacksMirror = true;
         throw CliError.UNREACHABLE.with("no response yet from " + address(config));
     }

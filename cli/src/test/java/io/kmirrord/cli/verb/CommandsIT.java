@@ -240,7 +240,7 @@ final class CommandsIT {
                 if (record.key() instanceof RecordKey.Request request
                         && record.value() instanceof DaemonRequest.WriteCheck check) {
                     // The command waits for this write.
-                    CompletableFuture<Void> unused = writer.write(List.of(new StateRecord(
+                    var _ = writer.write(List.of(new StateRecord(
                             new RecordKey.RequestOutcome("west", request.requestId()),
                             new RecordValue.Outcome(true, "checked", check.nodeId(), 0, Map.of()))));
                 }

@@ -110,7 +110,7 @@ final class WrongClusterTest {
         defineOnEast("payments", "north");
         hangWest();
         // The time is the subject: the command must still be waiting after it has found the other mirror.
-        CompletableFuture<Boolean> unused = timedOut.completeOnTimeout(true, 7, TimeUnit.SECONDS);
+        var _ = timedOut.completeOnTimeout(true, 7, TimeUnit.SECONDS);
 
         assertThat(error(ExitCode.UNREACHABLE, "--cluster west failover payments"))
                 .containsSubsequence(
@@ -134,7 +134,7 @@ final class WrongClusterTest {
     void aClusterThatRespondsIsWaitedFor() {
         hangWest();
         scene.west.beforeNamingCluster = () -> {};
-        CompletableFuture<Boolean> unused = timedOut.completeOnTimeout(true, 5, TimeUnit.SECONDS);
+        var _ = timedOut.completeOnTimeout(true, 5, TimeUnit.SECONDS);
 
         assertThat(error(ExitCode.UNREACHABLE, "--cluster west failover west")).contains("timed out");
     }

@@ -117,10 +117,11 @@ final class FailoverRequest {
                 failover = null;
                 return Optional.of("the plan expired before it could be started");
             }
-            case Failover.Abandoned abandoned -> reject(
-                    ConsistentFailover.ABANDONED,
-                    "after a plain stop, these topics opened without the guarantee: "
-                            + NameList.of(abandoned.topics()).stored());
+            case Failover.Abandoned abandoned ->
+                reject(
+                        ConsistentFailover.ABANDONED,
+                        "after a plain stop, these topics opened without the guarantee: "
+                                + NameList.of(abandoned.topics()).stored());
             case Failover.Done _ -> done(present.decision().point().details());
         }
         return Optional.empty();

@@ -88,7 +88,7 @@ final class MergedCalls<K, R> {
     private void call(K key, List<Part<R>> parts, BiConsumer<@Nullable R, @Nullable Throwable> then) {
         Map<Integer, Integer> values = new HashMap<>();
         parts.forEach(part -> values.merge(part.partition(), part.value(), Math::max));
-        CompletableFuture<R> unused = calls.apply(key, values).whenComplete(then);
+        var _ = calls.apply(key, values).whenComplete(then);
     }
 
     private void next(K key) {

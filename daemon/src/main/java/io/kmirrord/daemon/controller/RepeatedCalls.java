@@ -63,7 +63,7 @@ final class RepeatedCalls {
 
     private <R extends Response> void attempt(
             Request request, Class<R> form, long deadlineNs, int number, CompletableFuture<R> outcome) {
-        CompletableFuture<R> unused = bridge.send(request, form).whenComplete((answer, failure) -> {
+        var _ = bridge.send(request, form).whenComplete((answer, failure) -> {
             if (failure == null) {
                 ended();
                 outcome.complete(answer);

@@ -265,11 +265,13 @@ final class MirrorLease implements AutoCloseable {
             case DaemonRequest.PromotionCheck it -> checkPromotion(key, it);
             case DaemonRequest.SwitchoverCheck it -> checkSwitchover(key, it);
             case DaemonRequest.SyncRequest _ -> syncNow(key);
-            case DaemonRequest.DiffRequest it -> questions.soon(request("comparison", once(new DiffJob(calls, groups, acls, key, it)::run)));
+            case DaemonRequest.DiffRequest it ->
+                questions.soon(request("comparison", once(new DiffJob(calls, groups, acls, key, it)::run)));
             case DaemonRequest.SurveyRequest it -> survey(key, it);
             case DaemonRequest.ConsistentFailover it -> consistent.serve(key, it.scoped());
             case DaemonRequest.ScopedFailover it -> consistent.serve(key, it);
-            case DaemonRequest.ReadinessRequest it -> precautions.soon(request("readiness report", once(() -> readiness.serve(key, it))));
+            case DaemonRequest.ReadinessRequest it ->
+                precautions.soon(request("readiness report", once(() -> readiness.serve(key, it))));
         }
     }
 

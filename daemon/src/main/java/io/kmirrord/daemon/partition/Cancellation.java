@@ -25,6 +25,6 @@ final class Cancellation {
 
     /** Runs an action on the cancelling thread, or immediately if that has happened. */
     void onCancel(Runnable action) {
-        CompletableFuture<Void> unused = signal.thenRun(action);
+        var _ = signal.thenRun(action);
     }
 }

@@ -171,40 +171,55 @@ final class Effects {
     }
 
     private CompletableFuture<Event> answered(MirrorPartition partition, Effect effect, Cancellation cancellation) {
-return switch (effect) {
-case Effect.ReadSourcePosition it -> drills.position(partition, it.id(), () -> source.position(partition, it));
-case Effect.AskSourceEpoch it -> source.epochEnd(partition, it);
-case Effect.CompareTail it -> source.compareTail(partition, it);
-case Effect.PutFence it -> putFence(partition, it);
-case Effect.RaiseEpoch it -> it.minEpoch() == it.id().leaderEpoch() + 1
-                    ? fetcherChanges.send(partition, () -> controller.raiseEpoch(partition, it))
-                    : controller.raiseEpoch(partition, it);
+        return switch (effect) {
+            case Effect.ReadSourcePosition it ->
+                drills.position(partition, it.id(), () -> source.position(partition, it));
+            case Effect.AskSourceEpoch it -> source.epochEnd(partition, it);
+            case Effect.CompareTail it -> source.compareTail(partition, it);
+            case Effect.PutFence it -> putFence(partition, it);
+            case Effect.RaiseEpoch it ->
+                it.minEpoch() == it.id().leaderEpoch() + 1
+                        ? fetcherChanges.send(partition, () -> controller.raiseEpoch(partition, it))
+                        : controller.raiseEpoch(partition, it);
             // Runs before clients may write, and after STOPPING is recorded, because the offset sync reads that state
             // first.
-case Effect.OpenPartition it -> settling.settle(partition.id().mirror(), SourceEffects.name(partition))
-                    .thenCompose(settled -> controller.openPartition(partition, it));
-case Effect.MeasureCut it -> (it.sparesCommon() ? source.commonEnd(partition) : CompletableFuture.completedFuture(0L))
-                    .thenCompose(spared -> measure(partition, it, Math.max(0, spared), cancellation));
-case Effect.Salvage it -> save(partition, it, cancellation);
-case Effect.DescribeLog it -> local.describeLog(partition, it);
-case Effect.Truncate it -> truncations.truncate(partition, it);
-case Effect.RestartAt it -> local.restartAt(partition, it, cancellation);
-case Effect.AwaitBarrier it -> local.awaitBarrier(partition, it, cancellation)
-                    .thenCompose(reached -> drills.truncated(partition, it.id()).thenApply(done -> reached));
-case Effect.AwaitHighWatermark it -> local.awaitHighWatermark(partition, it);
-case Effect.AbortOpen it -> drills.beforeMarkers(partition, it)
-                    .thenCompose(markers -> unlessOpen(local.abortOpen(partition, markers)));
-case Effect.PutMark it -> unlessOpen(markWrites.send(partition, () -> marks.put(partition, it)));
-case Effect.FindMark it -> marks.find(partition, it);
-case Effect.AnnounceState _, Effect.PersistState _, Effect.StartFetcher _, Effect.StopFetcher _, Effect.ScheduleRetry _, Effect.ReportFailure _, Effect.ReportGap _ ->
-throw new IllegalStateException("an effect that the caller carries out itself: " + effect);
-};
+            case Effect.OpenPartition it ->
+                settling.settle(partition.id().mirror(), SourceEffects.name(partition))
+                        .thenCompose(settled -> controller.openPartition(partition, it));
+            case Effect.MeasureCut it ->
+                (it.sparesCommon() ? source.commonEnd(partition) : CompletableFuture.completedFuture(0L))
+                        .thenCompose(spared -> measure(partition, it, Math.max(0, spared), cancellation));
+            case Effect.Salvage it -> save(partition, it, cancellation);
+            case Effect.DescribeLog it -> local.describeLog(partition, it);
+            case Effect.Truncate it -> truncations.truncate(partition, it);
+            case Effect.RestartAt it -> local.restartAt(partition, it, cancellation);
+            case Effect.AwaitBarrier it ->
+                local.awaitBarrier(partition, it, cancellation)
+                        .thenCompose(
+                                reached -> drills.truncated(partition, it.id()).thenApply(done -> reached));
+            case Effect.AwaitHighWatermark it -> local.awaitHighWatermark(partition, it);
+            case Effect.AbortOpen it ->
+                drills.beforeMarkers(partition, it)
+                        .thenCompose(markers -> unlessOpen(local.abortOpen(partition, markers)));
+            case Effect.PutMark it -> unlessOpen(markWrites.send(partition, () -> marks.put(partition, it)));
+            case Effect.FindMark it -> marks.find(partition, it);
+            case Effect.AnnounceState _,
+                    Effect.PersistState _,
+                    Effect.StartFetcher _,
+                    Effect.StopFetcher _,
+                    Effect.ScheduleRetry _,
+                    Effect.ReportFailure _,
+                    Effect.ReportGap _ ->
+                throw new IllegalStateException("an effect that the caller carries out itself: " + effect);
+        };
     }
 
     /** Write access to the state topic must not allow fencing a topic for a source that this host does not allow. */
     private CompletableFuture<Event> putFence(MirrorPartition partition, Effect.PutFence effect) {
-        return (effect.phase() == FencePhase.STOPPING ? CompletableFuture.completedFuture(null) : source.requireAllowed(partition))
-.thenCompose(_ -> controller.putFence(partition, effect));
+        return (effect.phase() == FencePhase.STOPPING
+                        ? CompletableFuture.completedFuture(null)
+                        : source.requireAllowed(partition))
+                .thenCompose(_ -> controller.putFence(partition, effect));
     }
 
     private CompletableFuture<Event> save(MirrorPartition partition, Effect.Salvage effect, Cancellation cancellation) {

@@ -94,7 +94,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         parts.node()
                 .repeat(
                         () -> {
-                            CompletableFuture<Void> unused = checkProfiles();
+                            var _ = checkProfiles();
                         },
                         PROFILES);
     }
@@ -118,7 +118,9 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
                 case RecordKey.ConfigSync key -> touched.add(key.mirror());
                 case RecordKey.Drill key -> found.add(key.mirror());
                 case RecordKey.Lineage key -> found.add(key.mirror());
-                case RecordKey.Request key when RoundRules.announcesMove(record.value()) && view.mirror(key.mirror()).isPresent() ->
+                case RecordKey.Request key
+                when RoundRules.announcesMove(record.value())
+                        && view.mirror(key.mirror()).isPresent() ->
                     parts.pace().of(key.mirror()).interval().suspend(RoundRules.PLANNED_MOVE);
                 default -> {}
             }
@@ -172,8 +174,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
                 parts.pace().of(name).limit(0);
                 // Runs after the mirror's last replication has stopped, because a later event would recreate its
                 // counters.
-                CompletableFuture<Void> unused =
-                        end(name).thenRun(() -> parts.metrics().forget(name));
+                var _ = end(name).thenRun(() -> parts.metrics().forget(name));
                 return;
             }
             MirrorInfo now = info.get();
@@ -181,11 +182,11 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
             parts.pace().of(name).interval().set(now.fetchIntervalMs());
             if (before != null && now.beginsAnewAfter(before)) {
                 LOG.info("mirror {}: other settings", name);
-                CompletableFuture<Void> unused = end(name);
+                var _ = end(name);
             } else if (listensElsewhere(now)) {
                 LOG.info(
                         "mirror {}: its source is cluster {}, nobody else is listened to", name, now.sourceClusterId());
-                CompletableFuture<Void> unused = end(name);
+                var _ = end(name);
             }
             mirrors.put(name, now);
             if (!sources.isKnown(name)) {
@@ -236,7 +237,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
     private CompletableFuture<Void> checkProfiles() {
         return sources.checkProfiles(mirrors::values, info -> {
             LOG.info("mirror {}: its source profile has changed, connects anew", info.name());
-            CompletableFuture<Void> unused = end(info.name());
+            var _ = end(info.name());
             sources.connect(info);
             desired(info, null);
         });

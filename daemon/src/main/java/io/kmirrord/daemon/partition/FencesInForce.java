@@ -49,8 +49,7 @@ final class FencesInForce {
 
     private void ask(TopicIdPartition partition) {
         // A topic name keeps the response small. Without one, it contains every fence.
-        CompletableFuture<Response.Description> unused =
-                ChunkedDescribe.withoutEpochs(bridge, List.of(partition)).whenComplete(this::answered);
+        var _ = ChunkedDescribe.withoutEpochs(bridge, List.of(partition)).whenComplete(this::answered);
     }
 
     private void answered(Response.@Nullable Description description, @Nullable Throwable problem) {

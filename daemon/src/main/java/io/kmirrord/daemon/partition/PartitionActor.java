@@ -227,33 +227,34 @@ final class PartitionActor {
         LOG.debug("{} {}", partition, effect);
         cancellation = new Cancellation();
         cancelIfOvertaken(effect);
-return switch (effect) {
-case Effect.StartFetcher start -> start(start);
-case Effect.StopFetcher stop -> stopCopy().thenApply(nothing -> Optional.of(new Event.FetcherStopped(stop.id())));
-case Effect.ScheduleRetry retry -> {
-            queue.schedule(() -> handle(new Event.RetryDue(retry.id())), Duration.ofMillis(retry.delayMs()));
-            yield done();
-}
-case Effect.ReportFailure report -> {
-            metrics.failed(partition.id().mirror(), report.failure().code());
-            yield done();
-}
-case Effect.ReportGap gap -> {
-            LOG.error(
-                    "{} gap: offsets {} to {} were deleted on the source before they were replicated",
-                    partition,
-                    gap.fromOffset(),
-                    gap.toOffset());
-            OffsetGaps unused = OffsetGaps.of(state);
-            metrics.gap(partition.id().mirror(), unused.without(gap.toOffset()) - unused.without(gap.fromOffset()));
-            yield done();
-}
-default -> {
-        CompletableFuture<Optional<Event>> result = effects.run(partition, effect, cancellation);
-        expediteIfStopping();
-        yield result;
-}
-};
+        return switch (effect) {
+            case Effect.StartFetcher start -> start(start);
+            case Effect.StopFetcher stop ->
+                stopCopy().thenApply(nothing -> Optional.of(new Event.FetcherStopped(stop.id())));
+            case Effect.ScheduleRetry retry -> {
+                queue.schedule(() -> handle(new Event.RetryDue(retry.id())), Duration.ofMillis(retry.delayMs()));
+                yield done();
+            }
+            case Effect.ReportFailure report -> {
+                metrics.failed(partition.id().mirror(), report.failure().code());
+                yield done();
+            }
+            case Effect.ReportGap gap -> {
+                LOG.error(
+                        "{} gap: offsets {} to {} were deleted on the source before they were replicated",
+                        partition,
+                        gap.fromOffset(),
+                        gap.toOffset());
+                OffsetGaps unused = OffsetGaps.of(state);
+                metrics.gap(partition.id().mirror(), unused.without(gap.toOffset()) - unused.without(gap.fromOffset()));
+                yield done();
+            }
+            default -> {
+                CompletableFuture<Optional<Event>> result = effects.run(partition, effect, cancellation);
+                expediteIfStopping();
+                yield result;
+            }
+        };
     }
 
     private static CompletableFuture<Optional<Event>> done() {
@@ -313,29 +314,29 @@ default -> {
 
     private void reported(Effect.StartFetcher start, CopyReport report) {
         EffectId id = start.id();
-switch (report) {
-case CopyReport.SourceAnswered answered -> {
-            observed = SourceEnd.UNKNOWN;
-            age.answered(answered.sourceEnd(), answered.reached(), nowMs.getAsLong());
-}
-case CopyReport.Progressed progressed -> progressed(id, progressed);
-case CopyReport.TombstonesMissed missed -> tombstonesMissed(start, missed.offset());
-case CopyReport.EpochSeen seen -> handle(new Event.SourceEpochSeen(id, seen.sourceLeaderEpoch()));
-case CopyReport.Diverged diverged -> queue.then(
-                    effects.confirmTopic(partition),
-                    (nothing, problem) -> handle(
-                            problem == null
-                                    ? new Event.SourceDiverged(
-                                            id,
-                                            diverged.divergence(),
-                                            diverged.detail(),
-                                            diverged.offset(),
-                                            diverged.lastEpoch())
-                                    : new Event.EffectFailed(id, EffectFailure.of(problem))));
-case CopyReport.Gap gap -> passGap(start, gap, copyTurn, false);
-case CopyReport.Failed failed -> handle(new Event.EffectFailed(id, failed.failure()));
-
-}
+        switch (report) {
+            case CopyReport.SourceAnswered answered -> {
+                observed = SourceEnd.UNKNOWN;
+                age.answered(answered.sourceEnd(), answered.reached(), nowMs.getAsLong());
+            }
+            case CopyReport.Progressed progressed -> progressed(id, progressed);
+            case CopyReport.TombstonesMissed missed -> tombstonesMissed(start, missed.offset());
+            case CopyReport.EpochSeen seen -> handle(new Event.SourceEpochSeen(id, seen.sourceLeaderEpoch()));
+            case CopyReport.Diverged diverged ->
+                queue.then(
+                        effects.confirmTopic(partition),
+                        (nothing, problem) -> handle(
+                                problem == null
+                                        ? new Event.SourceDiverged(
+                                                id,
+                                                diverged.divergence(),
+                                                diverged.detail(),
+                                                diverged.offset(),
+                                                diverged.lastEpoch())
+                                        : new Event.EffectFailed(id, EffectFailure.of(problem))));
+            case CopyReport.Gap gap -> passGap(start, gap, copyTurn, false);
+            case CopyReport.Failed failed -> handle(new Event.EffectFailed(id, failed.failure()));
+        }
     }
 
     /** The purges of a repartition topic follow its cleaner limit, because a recovery point needs the purged records. */
@@ -365,7 +366,7 @@ case CopyReport.Failed failed -> handle(new Event.EffectFailed(id, failed.failur
                 queue.schedule(() -> passGap(start, gap, mine, true), GAP_POLL);
             } else if (waited) {
                 // Finds the gap again, unless the source has failed meanwhile and the recovery point is needed.
-                CompletableFuture<?> unused = start(start);
+                var _ = start(start);
             } else {
                 handle(new Event.GapFound(start.id(), gap.end(), gap.sourceLogStart()));
             }
@@ -406,7 +407,7 @@ case CopyReport.Failed failed -> handle(new Event.EffectFailed(id, failed.failur
             }
             var failure = expired == null ? EffectFailure.of(Objects.requireNonNull(problem)) : expired.orElse(null);
             if (failure == null) {
-                CompletableFuture<?> unused = start(start);
+                var _ = start(start);
             } else {
                 handle(new Event.EffectFailed(start.id(), failure));
             }
@@ -456,7 +457,7 @@ case CopyReport.Failed failed -> handle(new Event.EffectFailed(id, failed.failur
         reauthentication.abandon();
         effects.withdraw(partition);
         // The last appends are not awaited here, because later work waits for copyStopped.
-        CompletableFuture<Void> unused = stopCopy();
+        var _ = stopCopy();
     }
 
     private @Nullable Progress lastProgress(@Nullable CopyRunner present) {

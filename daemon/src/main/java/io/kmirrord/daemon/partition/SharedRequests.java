@@ -34,7 +34,7 @@ final class SharedRequests<K, V> {
 
     private void start(K key, Supplier<CompletableFuture<V>> request, List<CompletableFuture<V>> callers) {
         // Through a future, so that a request that throws fails its callers and releases the key.
-        CompletableFuture<V> unused = CompletableFuture.completedFuture(request)
+        var _ = CompletableFuture.completedFuture(request)
                 .thenCompose(Supplier::get)
                 .whenComplete((value, problem) -> {
                     List<CompletableFuture<V>> next = next(key, problem == null);

@@ -76,7 +76,7 @@ final class SingleFetches {
 
     private void serve(Broker broker, Used used, Wanted wanted) {
         FetchSession session = used.session();
-        CompletableFuture<FetchResult> unused = session.fetchUnthrottled(List.of(wanted.position()), used.previous())
+        var _ = session.fetchUnthrottled(List.of(wanted.position()), used.previous())
                 .whenComplete((result, problem) -> {
                     if (problem != null) {
                         session.close();

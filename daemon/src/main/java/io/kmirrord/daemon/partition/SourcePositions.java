@@ -109,7 +109,7 @@ final class SourcePositions implements AutoCloseable {
             WireClient client, Supplier<T> absent, Function<StateView, T> question, Function<String, T> unreadable) {
         CompletableFuture<ClusterMetadata> greeted =
                 metadata.send(client, () -> client.metadata(TopicSelection.names(config.stateTopic())));
-        CompletableFuture<?> unused = greeted.exceptionally(refused -> {
+        var _ = greeted.exceptionally(refused -> {
             // The reader would otherwise keep reconnecting and authenticating automatically.
             disconnect();
             return null;
@@ -233,7 +233,7 @@ final class SourcePositions implements AutoCloseable {
         if (open == opening) {
             open = null;
         }
-        CompletableFuture<Void> unused = opening.thenAccept(StateTopic::close);
+        var _ = opening.thenAccept(StateTopic::close);
     }
 
     @Override

@@ -56,14 +56,12 @@ final class SourceRetentions {
 
     private void read(Set<String> topics) {
         reading = true;
-        CompletableFuture<?> unused = CompletableFuture.completedFuture(topics)
-                .thenCompose(source)
-                .whenComplete((responses, problem) -> {
-                    if (problem != null) {
-                        LOG.debug("the source's retention is unknown, so its topics do not yield", problem);
-                    }
-                    store(topics, Objects.requireNonNullElse(responses, Map.of()));
-                });
+        var _ = CompletableFuture.completedFuture(topics).thenCompose(source).whenComplete((responses, problem) -> {
+            if (problem != null) {
+                LOG.debug("the source's retention is unknown, so its topics do not yield", problem);
+            }
+            store(topics, Objects.requireNonNullElse(responses, Map.of()));
+        });
     }
 
     private synchronized void store(Set<String> topics, Map<String, ConfigAnswer> responses) {

@@ -68,7 +68,7 @@ final class StateEffects {
     private void writeAnnounced(MirrorPartition partition) {
         // Within the map's lock, so that a persisted state cannot overtake this one.
         announced.computeIfPresent(partition.id(), (id, record) -> {
-            CompletableFuture<?> unused = writer.write(List.of(record)).whenComplete((nothing, problem) -> {
+            var _ = writer.write(List.of(record)).whenComplete((nothing, problem) -> {
                 if (problem != null) {
                     warn(partition, "failed to write the progress of the stop", problem);
                 }
@@ -96,7 +96,7 @@ final class StateEffects {
 
     private void write(
             MirrorPartition partition, StateRecord record, Recorded recorded, CompletableFuture<Optional<Event>> done) {
-        CompletableFuture<?> unused = writer.write(List.of(record)).whenComplete((nothing, problem) -> {
+        var _ = writer.write(List.of(record)).whenComplete((nothing, problem) -> {
             if (problem == null) {
                 later(TIDY_AFTER_MS, () -> tidy(partition.id(), recorded));
                 done.complete(Optional.empty());
@@ -125,7 +125,7 @@ final class StateEffects {
 
     /** Writes tombstones for the states that this one replaced, once all readers can see this one. */
     private void tidy(PartitionId id, Recorded recorded) {
-        CompletableFuture<?> unused = topic.read(view -> view.partition(id)
+        var _ = topic.read(view -> view.partition(id)
                         .filter(winner -> winner.id().generation()
                                         == recorded.id().generation()
                                 && winner.id().leaderEpoch() == recorded.id().leaderEpoch())

@@ -183,8 +183,7 @@ final class TruncationPacer {
         }
         try {
             Response.Cut cut = sent.join();
-            CompletableFuture<Void> unused =
-                    released.thenRun(() -> next.result().complete(cut));
+            var _ = released.thenRun(() -> next.result().complete(cut));
         } catch (RuntimeException e) {
             next.result().completeExceptionally(e);
             return Optional.empty();

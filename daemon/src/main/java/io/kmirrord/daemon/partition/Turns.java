@@ -63,7 +63,7 @@ final class Turns {
                 endTurn();
             } else {
                 // A failure goes to the request's own caller.
-                CompletableFuture<?> unused = next.result()
+                var _ = next.result()
                         .copy()
                         .orTimeout(longest.toMillis(), TimeUnit.MILLISECONDS)
                         .whenComplete((response, problem) -> {

@@ -20,22 +20,36 @@ final class BeginRules {
 
     CopyStep step(Beginning state, CopyEvent.Outcome outcome, RandomGenerator random) {
         Head head = state.head();
-return switch (outcome) {
-case CopyEvent.Begun begun when state.stage() == Stage.BEGIN -> begun(head, begun, random);
-case CopyEvent.TailChecked tail when state.stage() == Stage.TAIL -> tailChecked(state, tail);
-case CopyEvent.TailCompacted tail when state.stage() == Stage.TAIL -> {
-            // The source would report a divergence for a fetch with an epoch that it does not list.
-            LogEnd log = state.log();
-            yield mirror(head, new LogEnd(log.token(), log.start(), log.end(), log.highWatermark(), tail.epoch()));
-}
-case CopyEvent.TailUncompared tail -> uncompared(state, step(state, tail.checked(), random));
-case CopyEvent.OffsetsListed offsets when state.stage() == Stage.OFFSETS -> offsetsListed(state, offsets, random);
-case CopyEvent.Refused refused -> recovery.refused(head, refused, random);
-case CopyEvent.Unanswered lost -> recovery.unanswered(head, lost, random);
-case CopyEvent.SourceFailed failed -> recovery.sourceFailed(head, failed, random);
-// Results of another stage or phase.
-case CopyEvent.Begun _, CopyEvent.TailChecked _, CopyEvent.TailCompacted _, CopyEvent.OffsetsListed _, CopyEvent.Fetched _, CopyEvent.TombstonesMissed _, CopyEvent.Diverged _, CopyEvent.Unusable _, CopyEvent.Appended _, CopyEvent.LogStartSet _, CopyEvent.LogStartAllowed _, CopyEvent.HighWatermark _, CopyEvent.TimerFired _ -> CopyStep.stay(state);
-};
+        return switch (outcome) {
+            case CopyEvent.Begun begun when state.stage() == Stage.BEGIN -> begun(head, begun, random);
+            case CopyEvent.TailChecked tail when state.stage() == Stage.TAIL -> tailChecked(state, tail);
+            case CopyEvent.TailCompacted tail
+            when state.stage() == Stage.TAIL -> {
+                // The source would report a divergence for a fetch with an epoch that it does not list.
+                LogEnd log = state.log();
+                yield mirror(head, new LogEnd(log.token(), log.start(), log.end(), log.highWatermark(), tail.epoch()));
+            }
+            case CopyEvent.TailUncompared tail -> uncompared(state, step(state, tail.checked(), random));
+            case CopyEvent.OffsetsListed offsets
+            when state.stage() == Stage.OFFSETS -> offsetsListed(state, offsets, random);
+            case CopyEvent.Refused refused -> recovery.refused(head, refused, random);
+            case CopyEvent.Unanswered lost -> recovery.unanswered(head, lost, random);
+            case CopyEvent.SourceFailed failed -> recovery.sourceFailed(head, failed, random);
+            // Results of another stage or phase.
+            case CopyEvent.Begun _,
+                    CopyEvent.TailChecked _,
+                    CopyEvent.TailCompacted _,
+                    CopyEvent.OffsetsListed _,
+                    CopyEvent.Fetched _,
+                    CopyEvent.TombstonesMissed _,
+                    CopyEvent.Diverged _,
+                    CopyEvent.Unusable _,
+                    CopyEvent.Appended _,
+                    CopyEvent.LogStartSet _,
+                    CopyEvent.LogStartAllowed _,
+                    CopyEvent.HighWatermark _,
+                    CopyEvent.TimerFired _ -> CopyStep.stay(state);
+        };
     }
 
     private CopyStep begun(Head head, CopyEvent.Begun begun, RandomGenerator random) {

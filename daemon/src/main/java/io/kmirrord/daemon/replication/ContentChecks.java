@@ -40,7 +40,7 @@ final class ContentChecks {
         }
         // Keeping the data saves its second fetch. If this read fails, the partition repeats it and reports the
         // problem.
-        CompletableFuture<?> unused = tombstones
+        var _ = tombstones
                 .refresh()
                 .apply(missed.offset())
                 .orTimeout(HOLD_SECONDS, TimeUnit.SECONDS)
@@ -76,7 +76,7 @@ final class ContentChecks {
     void check(CopyEvent.Outcome event, FetchedPartition data, Consumer<CopyEvent> outcome) {
         Runnable checked = settings.rounds().expectAppends();
         try {
-            CompletableFuture<Void> unused = CompletableFuture.supplyAsync(
+            var _ = CompletableFuture.supplyAsync(
                             () -> BatchCheck.content(
                                     data.records(), settings.limits().unpackedBytes()),
                             settings.checks())

@@ -7,7 +7,6 @@ import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.nio.ByteBuffer;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -83,7 +82,7 @@ final class CopyBridge {
             Operation operation,
             Runnable released,
             Consumer<CopyEvent> sink) {
-        CompletableFuture<R> unused = client.send(request, form, released).whenComplete((answer, problem) -> {
+        var _ = client.send(request, form, released).whenComplete((answer, problem) -> {
             if (problem == null) {
                 sink.accept(event.apply(answer));
                 return;

@@ -50,7 +50,8 @@ public final class CopyMachine {
         }
         return switch (event) {
             case CopyEvent.SourceChanged(SourceStatus status) -> sourceChanged(state, status);
-            case CopyEvent.SourceInterrupted(String reason) -> state instanceof Waiting ? CopyStep.stay(state) : recovery.beginAgain(state.head(), reason);
+            case CopyEvent.SourceInterrupted(String reason) ->
+                state instanceof Waiting ? CopyStep.stay(state) : recovery.beginAgain(state.head(), reason);
             case CopyEvent.Outcome late when late.attempt() != state.head().attempt() -> CopyStep.stay(state);
             case CopyEvent.Outcome outcome -> outcome(state, outcome, random);
         };

@@ -25,35 +25,45 @@ final class CopyRules {
     CopyStep step(Copying state, CopyEvent.Outcome outcome, RandomGenerator random) {
         Head head = state.head();
         Progress progress = state.progress();
-return switch (outcome) {
-case CopyEvent.Fetched fetched -> fetched(state, fetched, random);
-case CopyEvent.Appended appended -> goOn(head.succeeded(), progress.appended(appended.highWatermark()), progressed(progress));
-case CopyEvent.HighWatermark highWatermark -> goOn(head, progress.replicated(highWatermark.offset()), List.of());
-case CopyEvent.LogStartSet set -> goOn(head, progress.logStartSet(set.logStart()), List.of());
-case CopyEvent.LogStartAllowed allowed -> goOn(head, progress.startingAt(allowed.offset()), List.of());
+        return switch (outcome) {
+            case CopyEvent.Fetched fetched -> fetched(state, fetched, random);
+            case CopyEvent.Appended appended ->
+                goOn(head.succeeded(), progress.appended(appended.highWatermark()), progressed(progress));
+            case CopyEvent.HighWatermark highWatermark ->
+                goOn(head, progress.replicated(highWatermark.offset()), List.of());
+            case CopyEvent.LogStartSet set -> goOn(head, progress.logStartSet(set.logStart()), List.of());
+            case CopyEvent.LogStartAllowed allowed -> goOn(head, progress.startingAt(allowed.offset()), List.of());
             // A move between log directories rebuilds the source's epochs without an election; the next attempt
             // compares batches.
-case CopyEvent.Diverged diverged -> diverged.endOffset() >= progress.log().end() && recovery.retriesDoubt(head)
-                    ? recovery.doubt(
-                            head,
-                            FailureCode.SOURCE_DIVERGED,
-                            "the source does not list leader epoch "
-                                    + progress.log().lastEpoch(),
-                            random)
-                    : BeginRules.diverged(recovery, head, progress.log(), diverged.epoch(), diverged.endOffset());
-case CopyEvent.TombstonesMissed missed -> {
-            String what = "the source deleted records from offset " + missed.offset() + " before they were replicated";
-            yield recovery.end(head, new CopyReport.TombstonesMissed(missed.offset()), what);
-}
-case CopyEvent.SourceFailed failed -> failed.error() == Errors.OFFSET_OUT_OF_RANGE
-                    ? outOfRange(head, progress.log())
-                    : recovery.sourceFailed(head, failed, random);
-case CopyEvent.Unusable unusable -> unusable(head, progress.log(), unusable, random);
-case CopyEvent.Refused refused -> refused(state, refused, random);
-case CopyEvent.Unanswered lost -> recovery.unanswered(head, lost, random);
-// Results of another phase.
-case CopyEvent.Begun _, CopyEvent.TailChecked _, CopyEvent.TailCompacted _, CopyEvent.TailUncompared _, CopyEvent.OffsetsListed _, CopyEvent.TimerFired _ -> CopyStep.stay(state);
-};
+            case CopyEvent.Diverged diverged ->
+                diverged.endOffset() >= progress.log().end() && recovery.retriesDoubt(head)
+                        ? recovery.doubt(
+                                head,
+                                FailureCode.SOURCE_DIVERGED,
+                                "the source does not list leader epoch "
+                                        + progress.log().lastEpoch(),
+                                random)
+                        : BeginRules.diverged(recovery, head, progress.log(), diverged.epoch(), diverged.endOffset());
+            case CopyEvent.TombstonesMissed missed -> {
+                String what =
+                        "the source deleted records from offset " + missed.offset() + " before they were replicated";
+                yield recovery.end(head, new CopyReport.TombstonesMissed(missed.offset()), what);
+            }
+            case CopyEvent.SourceFailed failed ->
+                failed.error() == Errors.OFFSET_OUT_OF_RANGE
+                        ? outOfRange(head, progress.log())
+                        : recovery.sourceFailed(head, failed, random);
+            case CopyEvent.Unusable unusable -> unusable(head, progress.log(), unusable, random);
+            case CopyEvent.Refused refused -> refused(state, refused, random);
+            case CopyEvent.Unanswered lost -> recovery.unanswered(head, lost, random);
+            // Results of another phase.
+            case CopyEvent.Begun _,
+                    CopyEvent.TailChecked _,
+                    CopyEvent.TailCompacted _,
+                    CopyEvent.TailUncompared _,
+                    CopyEvent.OffsetsListed _,
+                    CopyEvent.TimerFired _ -> CopyStep.stay(state);
+        };
     }
 
     static CopyEffect fetch(Head head, LogEnd log) {

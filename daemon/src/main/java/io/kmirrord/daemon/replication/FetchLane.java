@@ -221,7 +221,7 @@ final class FetchLane {
         }
         // The responses of the other source brokers wait briefly for this one.
         Runnable arrived = roundStarts ? expectAppends() : () -> {};
-        CompletableFuture<FetchResult> unused = send(positions, gone, next).whenComplete((result, problem) -> {
+        var _ = send(positions, gone, next).whenComplete((result, problem) -> {
             (result == null ? failed(problem) : answered(result)).forEach(Runnable::run);
             arrived.run();
         });

@@ -264,28 +264,33 @@ public final class MirrorCopies implements AutoCloseable {
 
     void carryOut(CopyRunner runner, CopyEffect effect) {
         Consumer<CopyEvent> sink = event -> queue.post(() -> runner.handle(event));
-switch (effect) {
-case CopyEffect.Fetch fetch -> {
-            if (!proofs.delays(runner, fetch)) {
-                fetch(runner, fetch);
+        switch (effect) {
+            case CopyEffect.Fetch fetch -> {
+                if (!proofs.delays(runner, fetch)) {
+                    fetch(runner, fetch);
+                }
             }
-}
-case CopyEffect.StopFetch _ -> stopFetch(runner);
-case CopyEffect.Begin begin -> {
-            runner.last(null);
-            // BEGIN must see the appends of the previous attempt.
-            settings.rounds().flush();
-            bridge.begin(runner.target(), begin, sink);
-}
-case CopyEffect.SetLogStart set -> bridge.setLogStart(runner.target(), set, sink);
-case CopyEffect.CheckTail check -> asker.checkTail(name(runner), check, event -> compareTail(runner, check, event, sink));
-case CopyEffect.ListOffsets list -> asker.listOffsets(name(runner), list, sink);
-case CopyEffect.RefreshSource _ -> settings.refresh().run();
-case CopyEffect.Schedule timer -> queue.schedule(
-                    () -> runner.handle(new CopyEvent.TimerFired(timer.attempt())),
-                    settings.limited().retryDelay(runner.target().partition().topicId(), timer.delayMs()));
-case CopyEffect.Append _, CopyEffect.Report _ -> throw new IllegalStateException("an effect that needs the records or the listener of its runner: " + effect);
-}
+            case CopyEffect.StopFetch _ -> stopFetch(runner);
+            case CopyEffect.Begin begin -> {
+                runner.last(null);
+                // BEGIN must see the appends of the previous attempt.
+                settings.rounds().flush();
+                bridge.begin(runner.target(), begin, sink);
+            }
+            case CopyEffect.SetLogStart set -> bridge.setLogStart(runner.target(), set, sink);
+            case CopyEffect.CheckTail check ->
+                asker.checkTail(name(runner), check, event -> compareTail(runner, check, event, sink));
+            case CopyEffect.ListOffsets list -> asker.listOffsets(name(runner), list, sink);
+            case CopyEffect.RefreshSource _ -> settings.refresh().run();
+            case CopyEffect.Schedule timer ->
+                queue.schedule(
+                        () -> runner.handle(new CopyEvent.TimerFired(timer.attempt())),
+                        settings.limited()
+                                .retryDelay(runner.target().partition().topicId(), timer.delayMs()));
+            case CopyEffect.Append _, CopyEffect.Report _ ->
+                throw new IllegalStateException(
+                        "an effect that needs the records or the listener of its runner: " + effect);
+        }
     }
 
     private void compareTail(CopyRunner runner, CopyEffect.CheckTail check, CopyEvent event, Consumer<CopyEvent> sink) {
@@ -294,7 +299,7 @@ case CopyEffect.Append _, CopyEffect.Report _ -> throw new IllegalStateException
             return;
         }
         long attempt = checked.attempt();
-        CompletableFuture<?> unused = compared(runner, check, checked).whenComplete((outcome, problem) -> {
+        var _ = compared(runner, check, checked).whenComplete((outcome, problem) -> {
             if (outcome != null) {
                 sink.accept(outcome);
             } else {
@@ -438,7 +443,7 @@ case CopyEffect.Append _, CopyEffect.Report _ -> throw new IllegalStateException
         proofs.close();
         for (CopyRunner runner : runners) {
             // The result is not awaited: the daemon or the mirror is shutting down.
-            CompletableFuture<Void> unused = runner.stop();
+            var _ = runner.stop();
         }
         runners.forEach(highWatermarks::remove);
         runners.clear();

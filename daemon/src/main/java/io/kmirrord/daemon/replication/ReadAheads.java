@@ -288,7 +288,7 @@ final class ReadAheads implements AutoCloseable {
             entry.ahead.remove(read);
             return false;
         }
-        CompletableFuture<FetchResult> unused = sent.get().whenComplete((result, problem) -> {
+        var _ = sent.get().whenComplete((result, problem) -> {
             if (!queue.post(() -> arrived(entry, read, result, problem)) && result != null) {
                 result.close();
             }

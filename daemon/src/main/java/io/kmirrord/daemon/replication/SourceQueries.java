@@ -27,8 +27,7 @@ final class SourceQueries {
 
     void checkTail(TopicPartition partition, CopyEffect.CheckTail check, Consumer<CopyEvent> sink) {
         long attempt = check.attempt();
-        CompletableFuture<?> unused = source.endOffsetsForEpoch(
-                        Map.of(partition, new EpochQuery(check.sourceLeaderEpoch(), check.epoch())))
+        var _ = source.endOffsetsForEpoch(Map.of(partition, new EpochQuery(check.sourceLeaderEpoch(), check.epoch())))
                 .whenComplete((answers, problem) -> {
                     EpochEnd end = answers == null ? null : answers.get(partition);
                     if (end != null && end.error() == Errors.NONE) {
@@ -44,8 +43,7 @@ final class SourceQueries {
         int epoch = list.sourceLeaderEpoch();
         CompletableFuture<Map<TopicPartition, ListedOffset>> earliest = list(partition, OffsetSpec.earliest(), epoch);
         CompletableFuture<Map<TopicPartition, ListedOffset>> latest = list(partition, OffsetSpec.latest(), epoch);
-        CompletableFuture<?> unused = earliest.thenCombine(
-                        latest, (first, last) -> offsets(partition, list.attempt(), first, last))
+        var _ = earliest.thenCombine(latest, (first, last) -> offsets(partition, list.attempt(), first, last))
                 .whenComplete((event, problem) ->
                         sink.accept(event == null ? failed(list.attempt(), "offsets", null, problem) : event));
     }

@@ -5,7 +5,6 @@ import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -55,7 +54,7 @@ public final class EventQueue implements AutoCloseable {
      * future's wrapper exceptions.
      */
     public <T> void then(CompletableFuture<T> future, Outcome<T> outcome) {
-        CompletableFuture<T> unused = future.whenComplete(
+        var _ = future.whenComplete(
                 (value, problem) -> post(() -> outcome.take(value, problem == null ? null : Problems.unwrap(problem))));
     }
 
@@ -69,7 +68,7 @@ public final class EventQueue implements AutoCloseable {
     public void schedule(Runnable event, Duration delay) {
         try {
             // Never cancelled: an obsolete event detects that itself.
-            Future<?> unused = executor.schedule(guarded(event), delay.toNanos(), TimeUnit.NANOSECONDS);
+            var _ = executor.schedule(guarded(event), delay.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
             LOG.debug("timer dropped: the queue is closed");
         }

@@ -2,7 +2,7 @@
 package io.kmirrord.daemon.shard;
 
 /**
- * The lease of a {@link TaskThread} has ended, and its tasks' calls are no longer executed. It is an error, like {@link ThreadDeath}, so
+ * The lease of a {@link TaskThread} has ended, and its tasks' calls are no longer executed. It is an error, so
  * that code that handles every exception of a call does not continue.
  */
 public final class LeaseEnded extends Error {

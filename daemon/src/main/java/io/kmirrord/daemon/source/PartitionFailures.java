@@ -94,14 +94,16 @@ public final class PartitionFailures {
     public static Failure of(Throwable problem) {
         Throwable cause = Problems.unwrap(problem);
         String text = String.valueOf(cause.getMessage());
-return switch (cause) {
-case BridgeException refusal -> ofBridge(refusal.code(), refusal.code() + ": " + text);
-case WireException wire -> ofSource(wire);
+        return switch (cause) {
+            case BridgeException refusal -> ofBridge(refusal.code(), refusal.code() + ": " + text);
+            case WireException wire -> ofSource(wire);
             // Thrown by CompletableFuture.orTimeout, without a message. It is only applied to source responses here.
-case TimeoutException _ -> new Failure(FailureCode.SOURCE_UNREACHABLE, "the source did not respond in time");
-default -> cause instanceof java.io.IOException
-                ? new Failure(FailureCode.BRIDGE_UNAVAILABLE, text)
-                : new Failure(FailureCode.UNEXPECTED, cause.toString());
-};
+            case TimeoutException _ ->
+                new Failure(FailureCode.SOURCE_UNREACHABLE, "the source did not respond in time");
+            default ->
+                cause instanceof java.io.IOException
+                        ? new Failure(FailureCode.BRIDGE_UNAVAILABLE, text)
+                        : new Failure(FailureCode.UNEXPECTED, cause.toString());
+        };
     }
 }

@@ -164,8 +164,7 @@ abstract class CopyFixture {
     CompletableFuture<Void> stop(TopicIdPartition partition) {
         CompletableFuture<Void> stopped = new CompletableFuture<>();
         queue.post(() -> {
-            CompletableFuture<Void> unused =
-                    copies.stop(Objects.requireNonNull(runners.get(partition))).thenAccept(stopped::complete);
+            var _ = copies.stop(Objects.requireNonNull(runners.get(partition))).thenAccept(stopped::complete);
         });
         return stopped;
     }

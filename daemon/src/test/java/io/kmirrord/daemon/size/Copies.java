@@ -131,7 +131,7 @@ final class Copies {
                 led.add(new LocalLeadership(new TopicIdPartition(id, partition), name, LEADER_EPOCH));
             }
         }
-        CompletableFuture<Void> unused = topic.write(records);
+        var _ = topic.write(records);
         topic.listen(engine);
         node.post(() -> engine.leaderships(led));
     }

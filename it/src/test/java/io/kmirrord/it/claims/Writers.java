@@ -150,7 +150,7 @@ final class Writers implements AutoCloseable {
         try (Producer<String, String> once =
                 Clients.producer(target.bootstrapServers(), "enable.idempotence", false, "retries", 0)) {
             CompletableFuture<Optional<Long>> offset = new CompletableFuture<>();
-            var unused = once.send(
+            var _ = once.send(
                     new ProducerRecord<>(target.local(partition.topic()), partition.partition(), key, key + PADDING),
                     (response, rejection) ->
                             offset.complete(rejection == null ? Optional.of(response.offset()) : Optional.empty()));

@@ -87,7 +87,7 @@ public final class ConnectWorker implements AutoCloseable {
 
     /** Creates both connectors once the worker is up, and starts to append to the source's file. */
     public void startConnectors() {
-        var unused = feed.scheduleWithFixedDelay(
+        var _ = feed.scheduleWithFixedDelay(
                 () -> Application.append(input(), Long.toString(System.currentTimeMillis())),
                 0,
                 100,

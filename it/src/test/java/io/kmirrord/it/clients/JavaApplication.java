@@ -67,7 +67,7 @@ public final class JavaApplication {
                 new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
         while (runsAfterPause()) {
             String value = Long.toString(System.currentTimeMillis());
-            var unused = producer.send(new ProducerRecord<>(topic, value, value), (at, error) -> {
+            var _ = producer.send(new ProducerRecord<>(topic, value, value), (at, error) -> {
                 if (error == null) {
                     note(value);
                 } else {
@@ -87,7 +87,7 @@ public final class JavaApplication {
             String value = Long.toString(System.currentTimeMillis());
             try {
                 producer.beginTransaction();
-                var unused = producer.send(new ProducerRecord<>(topic, value, value));
+                var _ = producer.send(new ProducerRecord<>(topic, value, value));
                 producer.commitTransaction();
                 note(value);
             } catch (KafkaException e) {

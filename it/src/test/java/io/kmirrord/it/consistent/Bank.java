@@ -70,9 +70,8 @@ final class Bank {
                 int to = (from + 1) % Names.PARTITIONS;
                 producer.beginTransaction();
                 // The commit throws if a record was not written.
-                var unusedDebit = producer.send(new ProducerRecord<>(names.debits(), from, id + "-debit", value));
-                var unusedCredit =
-                        producer.send(new ProducerRecord<>(names.credits(), to, id + "-credit", value + padding));
+                var _ = producer.send(new ProducerRecord<>(names.debits(), from, id + "-debit", value));
+                var _ = producer.send(new ProducerRecord<>(names.credits(), to, id + "-credit", value + padding));
                 if (abort) {
                     // Otherwise the abort discards the records before they reach the log.
                     producer.flush();
@@ -104,7 +103,7 @@ final class Bank {
                 if (!entries.isEmpty()) {
                     producer.beginTransaction();
                     for (ConsumerRecord<String, String> entry : entries) {
-                        var unused = producer.send(new ProducerRecord<>(names.ledger(), entry.key(), run));
+                        var _ = producer.send(new ProducerRecord<>(names.ledger(), entry.key(), run));
                     }
                     producer.sendOffsetsToTransaction(entries.nextOffsets(), consumer.groupMetadata());
                     producer.commitTransaction();

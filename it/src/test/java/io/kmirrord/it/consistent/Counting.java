@@ -106,7 +106,7 @@ final class Counting {
                 while (worker.runsAfter(PACE_MS)) {
                     for (int i = 0; i < EVENTS_PER_BURST; i++) {
                         // Only the events that reach the cluster are expected in the counts.
-                        var unused = producer.send(new ProducerRecord<>(
+                        var _ = producer.send(new ProducerRecord<>(
                                 names.events(),
                                 run + "-" + sent.incrementAndGet(),
                                 "k" + random.nextInt(KEYS) + " " + padding));

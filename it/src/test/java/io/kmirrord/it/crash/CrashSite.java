@@ -73,8 +73,7 @@ final class CrashSite implements AutoCloseable {
         var daemons = fixture.destination().dir().resolve(Site.DAEMONS);
         CrashSite site = clusters.manage(new CrashSite(
                 fixture, new CrashOrders(daemons.resolve(CrashOrders.FOLDER)), new SavedRecords(fixture)));
-        var unused =
-                site.restarts.scheduleWithFixedDelay(site::startDead, RESTART_MS, RESTART_MS, TimeUnit.MILLISECONDS);
+        var _ = site.restarts.scheduleWithFixedDelay(site::startDead, RESTART_MS, RESTART_MS, TimeUnit.MILLISECONDS);
         return site;
     }
 

@@ -9,7 +9,6 @@ import io.kmirrord.it.fixture.Sites;
 import io.kmirrord.lab.bench.InstalledMirrorctl;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
-import io.kmirrord.testkit.process.Jdks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,8 +43,7 @@ class ClassArchiveIT {
     }
 
     /** Runs the commands of a mirror's lifecycle with a JVM option that names a file, and returns the lines of these files. */
-    private static List<String> life(InstalledMirrorctl mirrorctl, String mirror, String option)
-            throws IOException {
+    private static List<String> life(InstalledMirrorctl mirrorctl, String mirror, String option) throws IOException {
         Records.create(source, mirror, 1, 1);
         Records.write(source, mirror, 1, 10);
         Path file = mirrorctl.home().resolve("classes");
@@ -74,16 +71,13 @@ class ClassArchiveIT {
     @Test
     void commandsLoadNearlyAllClassesFromTheArchive(@TempDir Path dir) throws IOException {
         if (Boolean.getBoolean("golden.update")) {
-            List<String> recorded =
-                    life(install(dir.resolve("recording")), "recorded", "-XX:DumpLoadedClassList=");
+            List<String> recorded = life(install(dir.resolve("recording")), "recorded", "-XX:DumpLoadedClassList=");
             Files.write(
                     InstalledMirrorctl.deploy().resolve("mirrorctl.classlist"),
                     recorded.stream().distinct().sorted().toList());
         }
-        List<String> loaded = life(
-                install(dir.resolve("installed")).withArchive(),
-"archived",
-                "-Xlog:class+load:file=");
+        List<String> loaded =
+                life(install(dir.resolve("installed")).withArchive(), "archived", "-Xlog:class+load:file=");
         for (String prefix : List.of("io.kmirrord.", "org.apache.kafka.", "com.fasterxml.")) {
             List<String> classes =
                     loaded.stream().filter(line -> line.contains("] " + prefix)).toList();

@@ -20,13 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
@@ -123,8 +121,7 @@ class PlannedLossIT {
                 "request.timeout.ms",
                 "1000")) {
             for (int number = 0; writing.get(); number++) {
-                Future<RecordMetadata> unused =
-                        producer.send(new ProducerRecord<>(ORDERS.topic(), 0, null, "order " + number + PADDING));
+                var _ = producer.send(new ProducerRecord<>(ORDERS.topic(), 0, null, "order " + number + PADDING));
                 if (number % 100 == 0) {
                     producer.flush();
                 }

@@ -76,7 +76,7 @@ class RewindScaleIT {
             seconds(fixture, "pause", "--topics", PAUSED);
             producer.beginTransaction();
             for (int partition = 0; partition < PARTITIONS; partition++) {
-                var unused = producer.send(new ProducerRecord<>(TOPIC, partition, null, "undone"));
+                var _ = producer.send(new ProducerRecord<>(TOPIC, partition, null, "undone"));
             }
             Clients.send(producer, PAUSED, 0, "missing");
             producer.commitTransaction();

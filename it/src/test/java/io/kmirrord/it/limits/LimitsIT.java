@@ -81,7 +81,7 @@ class LimitsIT {
         try (var writer =
                 new KafkaProducer<>(mirror.source().client(), new ByteArraySerializer(), new ByteArraySerializer())) {
             for (int i = 0; i < 4_500; i++) {
-                var unused = writer.send(new ProducerRecord<>(TOPIC, new byte[100_000]));
+                var _ = writer.send(new ProducerRecord<>(TOPIC, new byte[100_000]));
             }
         }
         mirror.startTopics(List.of(TOPIC));

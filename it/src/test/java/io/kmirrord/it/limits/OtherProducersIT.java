@@ -67,7 +67,7 @@ class OtherProducersIT {
                 new ByteArraySerializer(),
                 new ByteArraySerializer())) {
             for (int i = 0; i < RECORDS; i++) {
-                var unused = producer.send(new ProducerRecord<>(topic, i % PARTITIONS, null, value));
+                var _ = producer.send(new ProducerRecord<>(topic, i % PARTITIONS, null, value));
             }
         }
     }

@@ -98,7 +98,7 @@ class RoundsIT {
             AtomicInteger sent = new AtomicInteger();
             from = LocalDateTime.now(ZoneId.systemDefault()).plusSeconds(2);
             Poll.until(Duration.ofSeconds(seconds + 2L), Duration.ofMillis(20), () -> {
-                var unused = producer.send(
+                var _ = producer.send(
                         new ProducerRecord<>(TOPIC, sent.getAndIncrement() % PARTITIONS, null, new byte[500]));
                 return false;
             });

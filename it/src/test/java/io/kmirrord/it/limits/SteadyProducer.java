@@ -32,13 +32,13 @@ final class SteadyProducer implements AutoCloseable {
                 new ByteArraySerializer(),
                 new ByteArraySerializer());
         dueNanos = System.nanoTime();
-        var unused = timer.scheduleAtFixedRate(this::send, 0, EVERY_NANOS, TimeUnit.NANOSECONDS);
+        var _ = timer.scheduleAtFixedRate(this::send, 0, EVERY_NANOS, TimeUnit.NANOSECONDS);
     }
 
     private void send() {
         long due = dueNanos;
         dueNanos += EVERY_NANOS;
-        var unused = producer.send(new ProducerRecord<>(TOPIC, new byte[100]), (written, problem) -> {
+        var _ = producer.send(new ProducerRecord<>(TOPIC, new byte[100]), (written, problem) -> {
             if (problem == null) {
                 took(System.nanoTime() - due);
             } else {

@@ -247,8 +247,8 @@ final class InheritedSitesIT {
         try (var producer = new KafkaProducer<>(transactional, new StringSerializer(), new StringSerializer())) {
             producer.initTransactions();
             producer.beginTransaction();
-            var unused = producer.send(new ProducerRecord<>("orders-in", value));
-            unused = producer.send(new ProducerRecord<>("scratch", value));
+            var _ = producer.send(new ProducerRecord<>("orders-in", value));
+            var _ = producer.send(new ProducerRecord<>("scratch", value));
             producer.commitTransaction();
         }
         Map<String, Object> member = site.client(APP);

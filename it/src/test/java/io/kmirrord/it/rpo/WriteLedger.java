@@ -45,14 +45,14 @@ public final class WriteLedger implements AutoCloseable {
         this.topic = topic;
         this.partitions = partitions;
         this.producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
-        var unused = timer.scheduleWithFixedDelay(this::tick, 0, 1_000 / perSecond, TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleWithFixedDelay(this::tick, 0, 1_000 / perSecond, TimeUnit.MILLISECONDS);
     }
 
     private void tick() {
         String value = "tick-" + ticks.incrementAndGet();
         for (int partition = 0; partition < partitions; partition++) {
             long sentNs = System.nanoTime();
-            var unused = producer.send(new ProducerRecord<>(topic, partition, null, value), (stored, failure) -> {
+            var _ = producer.send(new ProducerRecord<>(topic, partition, null, value), (stored, failure) -> {
                 if (failure == null) {
                     writes.add(new Write(stored.partition(), stored.offset(), value, sentNs, System.nanoTime()));
                 } else {

@@ -210,7 +210,7 @@ class IncompleteMirrorIT {
     private static void put(String topic, String key, @Nullable String value) {
         try (Producer<String, String> producer = Clients.idempotent(source.bootstrapServers())) {
             // Closing the producer waits for it.
-            var unused = producer.send(new ProducerRecord<>(topic, 0, key, value));
+            var _ = producer.send(new ProducerRecord<>(topic, 0, key, value));
         }
     }
 

@@ -45,7 +45,7 @@ class DistanceIT {
         try (var producer =
                 new KafkaProducer<>(source.client(), new ByteArraySerializer(), new ByteArraySerializer())) {
             for (int i = 0; i < RECORDS; i++) {
-                var unused = producer.send(new ProducerRecord<>(topic, i % partitions, null, value));
+                var _ = producer.send(new ProducerRecord<>(topic, i % partitions, null, value));
             }
         }
     }

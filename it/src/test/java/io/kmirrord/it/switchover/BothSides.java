@@ -51,7 +51,7 @@ final class BothSides implements AutoCloseable {
                     2_000);
             producers.add(producer);
             AtomicInteger count = new AtomicInteger();
-            var unused = timer.scheduleWithFixedDelay(
+            var _ = timer.scheduleWithFixedDelay(
                     () -> write(cluster, producer, count.getAndIncrement() % partitions), 0, 25, TimeUnit.MILLISECONDS);
         }
     }

@@ -97,7 +97,7 @@ final class RunningClients implements AutoCloseable {
             for (int i = 0; runsAfter(stopProducers, 25); i++) {
                 String value = "p" + i;
                 long sentNs = System.nanoTime();
-                var unused = producer.send(new ProducerRecord<>(PLAIN, i % PARTITIONS, null, value), (at, error) -> {
+                var _ = producer.send(new ProducerRecord<>(PLAIN, i % PARTITIONS, null, value), (at, error) -> {
                     if (error == null) {
                         longestWaitNs.accumulateAndGet(System.nanoTime() - sentNs, Math::max);
                         String earlier = acknowledged.put(at.partition() + "@" + at.offset(), value);
@@ -134,8 +134,7 @@ final class RunningClients implements AutoCloseable {
                         .toList();
                 producer.beginTransaction();
                 for (int partition = 0; partition < PARTITIONS; partition++) {
-                    var unused =
-                            producer.send(new ProducerRecord<>(TRANSACTIONS, partition, null, values.get(partition)));
+                    var _ = producer.send(new ProducerRecord<>(TRANSACTIONS, partition, null, values.get(partition)));
                     producer.flush();
                     runsAfter(stopProducers, 80);
                 }
@@ -157,8 +156,7 @@ final class RunningClients implements AutoCloseable {
                 if (!records.isEmpty()) {
                     producer.beginTransaction();
                     for (ConsumerRecord<String, String> record : records) {
-                        var unused =
-                                producer.send(new ProducerRecord<>(COPIES, record.partition(), null, record.value()));
+                        var _ = producer.send(new ProducerRecord<>(COPIES, record.partition(), null, record.value()));
                     }
                     producer.sendOffsetsToTransaction(records.nextOffsets(), consumer.groupMetadata());
                     producer.commitTransaction();

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
@@ -34,7 +33,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -261,8 +259,7 @@ final class TieredDestinationIT {
                 for (int i = 0; i < 20; i++) {
                     String value = transaction + "-" + i;
                     values.add(value);
-                    Future<RecordMetadata> unused =
-                            producer.send(new ProducerRecord<>(partition.topic(), value + PADDING));
+                    var _ = producer.send(new ProducerRecord<>(partition.topic(), value + PADDING));
                 }
                 producer.flush();
                 if (transaction % 3 == 1) {

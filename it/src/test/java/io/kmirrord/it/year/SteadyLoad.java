@@ -77,7 +77,7 @@ final class SteadyLoad implements AutoCloseable {
     private void tick(Producer<String, String> producer) {
         for (int partition = 0; partition < PARTITIONS; partition++) {
             String value = PREFIX + sent.incrementAndGet();
-            Future<?> unused = producer.send(new ProducerRecord<>(TOPIC, partition, null, value), (stored, failure) -> {
+            var _ = producer.send(new ProducerRecord<>(TOPIC, partition, null, value), (stored, failure) -> {
                 // A switchover and the disaster reject writes, which are then not owed.
                 if (failure == null) {
                     ledger.add(new Write(stored.partition(), stored.offset(), value, System.nanoTime()));
@@ -85,8 +85,7 @@ final class SteadyLoad implements AutoCloseable {
             });
         }
         for (String topic : List.of(EXPIRING, COMPACTED)) {
-            Future<?> unused =
-                    producer.send(new ProducerRecord<>(topic, "key-" + sent.get() % 10, PREFIX + sent.get()));
+            var _ = producer.send(new ProducerRecord<>(topic, "key-" + sent.get() % 10, PREFIX + sent.get()));
         }
     }
 

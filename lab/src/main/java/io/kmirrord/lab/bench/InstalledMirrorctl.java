@@ -47,7 +47,10 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
             Path lib = Files.createDirectories(home.resolve("lib"));
             Path bin = Files.createDirectories(home.resolve("bin"));
             for (String script : List.of("mirrorctl", "kmirrord-java")) {
-                Files.copy(deploy().resolve("bin").resolve(script), bin.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
+                Files.copy(
+                        deploy().resolve("bin").resolve(script),
+                        bin.resolve(script),
+                        StandardCopyOption.COPY_ATTRIBUTES);
             }
             Files.copy(
                     deploy().resolve("mirrorctl.classlist"),

@@ -5,14 +5,12 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
@@ -111,14 +109,13 @@ final class PacedProducer implements AutoCloseable {
     private void send(int partition) {
         long sent = System.nanoTime();
         ByteBuffer value = ByteBuffer.allocate(recordBytes).putLong(sent);
-        Future<RecordMetadata> unused =
-                producer.send(new ProducerRecord<>(topic.name(), partition, null, value.array()), (done, error) -> {
-                    if (error == null) {
-                        acknowledged.add(System.nanoTime() - sent);
-                    } else {
-                        acknowledged.fail(error);
-                    }
-                });
+        var _ = producer.send(new ProducerRecord<>(topic.name(), partition, null, value.array()), (done, error) -> {
+            if (error == null) {
+                acknowledged.add(System.nanoTime() - sent);
+            } else {
+                acknowledged.fail(error);
+            }
+        });
     }
 
     @Override

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.bench;
 
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the records that a benchmark needs before it measures. */
@@ -21,7 +19,7 @@ final class Writes {
     static <K, V> void all(KafkaProducer<K, V> producer, Stream<ProducerRecord<K, V>> records) {
         AtomicReference<@Nullable IllegalStateException> failure = new AtomicReference<>();
         records.forEach(record -> {
-            Future<RecordMetadata> unused = producer.send(record, (written, error) -> {
+            var _ = producer.send(record, (written, error) -> {
                 if (error != null) {
                     failure.compareAndSet(
                             null, new IllegalStateException("a write to " + record.topic() + " failed", error));

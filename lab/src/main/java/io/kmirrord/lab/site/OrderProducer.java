@@ -52,14 +52,14 @@ public final class OrderProducer implements AutoCloseable {
 
     /** Sends 100 records per second to the partitions in turn, until {@link #finish}. */
     public void keepWriting() {
-        var unused = timer.scheduleAtFixedRate(this::send, 0, 10, TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleAtFixedRate(this::send, 0, 10, TimeUnit.MILLISECONDS);
     }
 
     private void send() {
         int number = sent.getAndIncrement();
         long sentNs = System.nanoTime();
         try {
-            var unused = producer.send(
+            var _ = producer.send(
                     new ProducerRecord<>(topic, number % partitions, null, prefix + number), (at, error) -> {
                         if (error == null) {
                             longestWaitNs.accumulateAndGet(System.nanoTime() - sentNs, Math::max);

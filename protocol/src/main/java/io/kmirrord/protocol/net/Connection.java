@@ -167,7 +167,7 @@ public final class Connection extends ChannelInboundHandlerAdapter implements Br
             InFlight<R> entry = new InFlight<>(this, call, version, nextCorrelationId++, future);
             inFlight.add(entry);
             entry.startTimeout(channel.eventLoop(), frames.received());
-            var unused = channel.writeAndFlush(frame).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+            var _ = channel.writeAndFlush(frame).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
         } catch (WireException e) {
             future.completeExceptionally(e);
         } catch (RuntimeException e) {
@@ -334,7 +334,7 @@ public final class Connection extends ChannelInboundHandlerAdapter implements Br
 
     /** Closes. Idempotent. */
     public void close() {
-        var unused = channel.close();
+        var _ = channel.close();
     }
 
     @Override

@@ -21,7 +21,7 @@ public final class Futures {
 
     /** Calls one of the two callbacks, on the thread that completes the stage. An exception from a callback is logged. */
     public static <T> void onDone(CompletionStage<T> stage, Consumer<T> value, Consumer<WireException> error) {
-        var unused = stage.handle((result, failure) -> {
+        var _ = stage.handle((result, failure) -> {
                     if (failure == null) {
                         value.accept(result);
                     } else {
@@ -42,7 +42,7 @@ public final class Futures {
 
     /** Runs an action on a loop later. An exception from it is logged; nothing happens once the loop has ended. */
     public static void later(EventLoop loop, long delayMs, Runnable action) {
-        var unused = loop.schedule(() -> runLogged(action), delayMs, TimeUnit.MILLISECONDS);
+        var _ = loop.schedule(() -> runLogged(action), delayMs, TimeUnit.MILLISECONDS);
     }
 
     private static void runLogged(Runnable action) {

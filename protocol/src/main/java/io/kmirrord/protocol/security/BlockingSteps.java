@@ -69,7 +69,7 @@ final class BlockingSteps implements AutoCloseable {
                     new WireException(ErrorCategory.FATAL, "the security settings were closed", e));
         }
         CompletableFuture<T> limited = new CompletableFuture<>();
-        var unused = result.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).whenComplete((value, error) -> {
+        var _ = result.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).whenComplete((value, error) -> {
             if (error == null) {
                 limited.complete(value);
                 return;

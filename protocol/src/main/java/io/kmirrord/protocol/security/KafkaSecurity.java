@@ -97,7 +97,7 @@ public final class KafkaSecurity implements ChannelSecurity, AutoCloseable {
     }
 
     private void forget(SaslLogin known) {
-        var unused = steps.run("logging out", () -> {
+        var _ = steps.run("logging out", () -> {
             known.forget();
             return null;
         });

@@ -39,15 +39,15 @@ final class FakeBroker implements AutoCloseable {
         }
 
         void answer(ApiMessage answer, int inVersion) {
-            var unused = channel.writeAndFlush(Answers.frame(correlationId, answer, (short) inVersion));
+            var _ = channel.writeAndFlush(Answers.frame(correlationId, answer, (short) inVersion));
         }
 
         void send(ByteBuf bytes) {
-            var unused = channel.writeAndFlush(bytes);
+            var _ = channel.writeAndFlush(bytes);
         }
 
         void disconnect() {
-            var unused = channel.close();
+            var _ = channel.close();
         }
     }
 
@@ -96,7 +96,7 @@ final class FakeBroker implements AutoCloseable {
         /** A client that closes before it has read everything resets the connection. */
         @Override
         public void exceptionCaught(ChannelHandlerContext ctx, Throwable error) {
-            var unused = ctx.close();
+            var _ = ctx.close();
         }
     }
 

@@ -184,7 +184,7 @@ final class ParallelFetchesTest {
     void noFetchWaitsForAConnectionThatBroke() throws Exception {
         try (ParallelFetches fetches = client.parallelFetches(1)) {
             CompletableFuture<FetchResult> broken = fetches.fetch(at(5)).orElseThrow();
-            var unused = received().channel().close();
+            var _ = received().channel().close();
             assertThatThrownBy(() -> broken.get(LIMIT.toSeconds(), TimeUnit.SECONDS))
                     .hasCauseInstanceOf(WireException.class);
             CompletableFuture<FetchResult> next = fetches.fetch(at(5)).orElseThrow();

@@ -235,7 +235,7 @@ final class BrokenLinksIT {
 
     private static boolean leads(Admin admin, List<TopicPartition> partitions, int broker) {
         try {
-            var unused = admin.electLeaders(ElectionType.PREFERRED, Set.copyOf(partitions))
+            var _ = admin.electLeaders(ElectionType.PREFERRED, Set.copyOf(partitions))
                     .partitions()
                     .get();
             return admin.describeTopics(List.of(partitions.get(0).topic())).allTopicNames().get().values().stream()

@@ -81,7 +81,7 @@ public final class FetchSpeed {
         new Random(1).nextBytes(value);
         try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
             for (int i = 0; i < RECORDS * PARTITIONS; i++) {
-                var unused = producer.send(new ProducerRecord<>("speed", i % PARTITIONS, null, value));
+                var _ = producer.send(new ProducerRecord<>("speed", i % PARTITIONS, null, value));
             }
         }
     }

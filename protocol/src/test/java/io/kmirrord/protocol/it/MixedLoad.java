@@ -63,7 +63,7 @@ final class MixedLoad {
             producer.initTransactions();
             producer.beginTransaction();
             for (TopicPartition partition : partitions) {
-                var unused = send(producer, partition, 100);
+                var _ = send(producer, partition, 100);
             }
             producer.flush();
             if (commit) {

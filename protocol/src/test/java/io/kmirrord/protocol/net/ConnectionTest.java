@@ -69,7 +69,7 @@ final class ConnectionTest {
 
     /** As {@link #ask}, where the response does not matter. */
     private void askSomething() {
-        var unused = ask();
+        var _ = ask();
     }
 
     /** The correlation id of the next request that was sent, -1 when there is none. */

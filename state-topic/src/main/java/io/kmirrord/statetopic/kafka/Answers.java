@@ -53,7 +53,7 @@ public record Answers(StateTopicConfig config, Deadline deadline) {
     /** Returns the response as a future that supports a timeout. The stages that Kafka clients create silently reject one. */
     public static <T> CompletableFuture<T> future(KafkaFuture<T> answer) {
         CompletableFuture<T> future = new CompletableFuture<>();
-        KafkaFuture<T> unused = answer.whenComplete((value, problem) -> {
+        var _ = answer.whenComplete((value, problem) -> {
             if (problem == null) {
                 future.complete(value);
             } else {

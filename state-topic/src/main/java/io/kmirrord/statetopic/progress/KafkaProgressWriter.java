@@ -15,11 +15,9 @@ import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -85,7 +83,7 @@ public final class KafkaProgressWriter implements ProgressWriter {
         for (ProducerRecord<byte[], byte[]> record :
                 SnapshotRecords.of(codec, config.progressTopic(), figures.nodeId(), figures.partitions())) {
             try {
-                Future<RecordMetadata> unused = producer.send(record, (metadata, error) -> sent(error));
+                var _ = producer.send(record, (metadata, error) -> sent(error));
             } catch (KafkaException e) {
                 sent(e);
             }

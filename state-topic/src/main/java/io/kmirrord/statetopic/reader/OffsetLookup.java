@@ -52,7 +52,7 @@ final class OffsetLookup {
 
     private void ask(Set<Integer> partitions) {
         Set<Integer> denied = ConcurrentHashMap.newKeySet();
-        CompletableFuture<Void> unused = CompletableFuture.allOf(cluster.apply(partitions).entrySet().stream()
+        var _ = CompletableFuture.allOf(cluster.apply(partitions).entrySet().stream()
                         .map(requested -> requested.getValue().handle((offset, error) -> {
                             if (error == null) {
                                 promise(requested.getKey()).complete(offset);

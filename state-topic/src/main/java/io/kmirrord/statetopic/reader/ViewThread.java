@@ -173,7 +173,7 @@ final class ViewThread {
     }
 
     private void whenAnswered(int partition, CompletableFuture<Long> answer) {
-        CompletableFuture<Long> unused = answer.whenComplete((end, error) -> execute(() -> {
+        var _ = answer.whenComplete((end, error) -> execute(() -> {
             if (error == null) {
                 barriers.answered(partition, end);
             } else {
@@ -186,7 +186,7 @@ final class ViewThread {
         checking = true;
         // Later barriers may wait for records that a new leader has accepted meanwhile.
         List<ReadBarrier> waiting = barriers.open();
-        CompletableFuture<Void> unused = monitor.check(reader.read())
+        var _ = monitor.check(reader.read())
                 .thenAccept(seen -> execute(() -> {
                     checking = false;
                     // Twice in a row: an election is over by then.
@@ -205,7 +205,7 @@ final class ViewThread {
         Map<Integer, Long> hidden = judge.hidden(now, ClientSettings.HANGING_AFTER.toMillis());
         if (!hidden.isEmpty() && now >= nextAbortMs) {
             nextAbortMs = now + ABORT_AGAIN_MS;
-            CompletableFuture<Void> unused = open.abort(hidden);
+            var _ = open.abort(hidden);
         }
     }
 

@@ -61,7 +61,7 @@ final class AsyncSender implements AutoCloseable {
     private void send(PendingWrite write) {
         underWay.incrementAndGet();
         CompletableFuture<?>[] sent = write.records().stream().map(this::send).toArray(CompletableFuture[]::new);
-        CompletableFuture<Void> unused = CompletableFuture.allOf(sent).whenComplete((nothing, error) -> {
+        var _ = CompletableFuture.allOf(sent).whenComplete((nothing, error) -> {
             underWay.decrementAndGet();
             if (error == null) {
                 write.done().complete(null);
@@ -74,7 +74,7 @@ final class AsyncSender implements AutoCloseable {
     private CompletableFuture<Void> send(ProducerRecord<byte[], byte[]> record) {
         CompletableFuture<Void> sent = new CompletableFuture<>();
         try {
-            var unused = producer.send(record, (written, error) -> {
+            var _ = producer.send(record, (written, error) -> {
                 if (error == null) {
                     sent.complete(null);
                 } else {

@@ -150,7 +150,8 @@ public final class QueuedWriter implements StateWriter {
                     }
                 }
                 case Attempt.Done _ -> {
-                    LOG.debug("Delivered {} writes in {} ms", group.size(), (System.nanoTime() - startNanos) / 1_000_000);
+                    LOG.debug(
+                            "Delivered {} writes in {} ms", group.size(), (System.nanoTime() - startNanos) / 1_000_000);
                     group.forEach(pending -> pending.done().complete(null));
                 }
                 case Attempt.HandedOver _ -> {}

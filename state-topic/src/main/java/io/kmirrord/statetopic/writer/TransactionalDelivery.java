@@ -9,13 +9,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Future;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
@@ -145,7 +143,7 @@ final class TransactionalDelivery implements Delivery {
             current.beginTransaction();
             for (ProducerRecord<byte[], byte[]> record : records) {
                 // A send that fails makes the commit fail, with its cause.
-                Future<RecordMetadata> unused = current.send(record);
+                var _ = current.send(record);
             }
             if (!commit(current)) {
                 discard();

@@ -53,7 +53,7 @@ final class AnswerLimitTest {
     void anAdminClientDoesNotWaitForAnOversizedResponse() throws IOException {
         try (ServerSocket server = server();
                 Admin admin = RoutedClients.admin(client(server))) {
-            var unused = admin.describeCluster().clusterId();
+            var _ = admin.describeCluster().clusterId();
             assertThat(afterAnAlert(server)).isEqualTo(-1);
             admin.close(Duration.ZERO);
         }

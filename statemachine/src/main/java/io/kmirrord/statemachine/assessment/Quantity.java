@@ -64,15 +64,14 @@ public sealed interface Quantity {
         for (Quantity part : parts) {
             // Offsets come from other hosts: a damaged one must not wrap the sum around.
             total += Math.min(part.lowerBound(), Long.MAX_VALUE - total);
-switch (part) {
-case Exact exact -> oldestMs = Math.min(oldestMs, exact.asOfMs());
-case AtLeast one -> {
-                oldestMs = Math.min(oldestMs, one.asOfMs());
-                bound = bound == null ? one : bound;
-}
-case Unknown one -> unknown = unknown == null ? one : unknown;
-
-}
+            switch (part) {
+                case Exact exact -> oldestMs = Math.min(oldestMs, exact.asOfMs());
+                case AtLeast one -> {
+                    oldestMs = Math.min(oldestMs, one.asOfMs());
+                    bound = bound == null ? one : bound;
+                }
+                case Unknown one -> unknown = unknown == null ? one : unknown;
+            }
         }
         if (unknown != null) {
             return oldestMs == Long.MAX_VALUE ? unknown : new AtLeast(total, oldestMs, unknown.reason());

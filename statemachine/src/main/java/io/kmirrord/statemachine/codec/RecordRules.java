@@ -179,28 +179,28 @@ record RecordRules(long writtenMs) {
     }
 
     private void check(String name, Object value) {
-switch (value) {
-case Record record -> check(record);
-case Collection<?> all -> all.forEach(one -> check(name, one));
-case Map<?, ?> map -> {
-            if (name.equals("counts") && map.size() > MOST_REASONS) {
-                throw new IllegalArgumentException(
-                        name + " has " + map.size() + " entries; accepted: up to " + MOST_REASONS);
+        switch (value) {
+            case Record record -> check(record);
+            case Collection<?> all -> all.forEach(one -> check(name, one));
+            case Map<?, ?> map -> {
+                if (name.equals("counts") && map.size() > MOST_REASONS) {
+                    throw new IllegalArgumentException(
+                            name + " has " + map.size() + " entries; accepted: up to " + MOST_REASONS);
+                }
+                map.forEach((key, content) -> {
+                    check(name, key);
+                    check(name, content);
+                });
             }
-            map.forEach((key, content) -> {
-                check(name, key);
-                check(name, content);
-            });
-}
-default -> {
-            Rule rule = RULES.getOrDefault(name, other(value));
-            if (rule != null && !rule.test().test(value)) {
-                throw new IllegalArgumentException(
-                        name + " is '" + Printable.line(value.toString()) + "'; accepted: " + rule.accepted());
+            default -> {
+                Rule rule = RULES.getOrDefault(name, other(value));
+                if (rule != null && !rule.test().test(value)) {
+                    throw new IllegalArgumentException(
+                            name + " is '" + Printable.line(value.toString()) + "'; accepted: " + rule.accepted());
+                }
+                checkGrowth(name, value);
             }
-            checkGrowth(name, value);
-}
-}
+        }
     }
 
     private void checkGrowth(String name, Object value) {

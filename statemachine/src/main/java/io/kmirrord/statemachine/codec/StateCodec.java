@@ -248,25 +248,26 @@ public final class StateCodec {
     }
 
     private static JsonNode printable(JsonNode node, boolean keepsLines) {
-return switch (node) {
-case TextNode text -> TextNode.valueOf(keepsLines ? Printable.lines(text.textValue()) : Printable.line(text.textValue()));
-case ArrayNode array -> {
-            ArrayNode all = MAPPER.createArrayNode();
-            array.forEach(one -> all.add(printable(one, keepsLines)));
-            yield all;
-}
-case ObjectNode object -> {
-            ObjectNode all = MAPPER.createObjectNode();
-            object.properties()
-                    .forEach(field -> all.set(
-                            Printable.line(field.getKey()),
-                            printable(
-                                    field.getValue(),
-                                    keepsLines || field.getKey().equals(DETAILS))));
-            yield all;
-}
-default -> node;
-};
+        return switch (node) {
+            case TextNode text ->
+                TextNode.valueOf(keepsLines ? Printable.lines(text.textValue()) : Printable.line(text.textValue()));
+            case ArrayNode array -> {
+                ArrayNode all = MAPPER.createArrayNode();
+                array.forEach(one -> all.add(printable(one, keepsLines)));
+                yield all;
+            }
+            case ObjectNode object -> {
+                ObjectNode all = MAPPER.createObjectNode();
+                object.properties()
+                        .forEach(field -> all.set(
+                                Printable.line(field.getKey()),
+                                printable(
+                                        field.getValue(),
+                                        keepsLines || field.getKey().equals(DETAILS))));
+                yield all;
+            }
+            default -> node;
+        };
     }
 
     private static final class UnreadableException extends Exception {

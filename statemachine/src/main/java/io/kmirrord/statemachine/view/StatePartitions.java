@@ -37,13 +37,13 @@ public final class StatePartitions {
 
     /** Returns the partition that stores a record. */
     public static int of(RecordKey key) {
-return switch (key) {
-case RecordKey.MirrorPartitionState state -> of(state.id());
-case RecordKey.Verification verification -> of(verification.id());
-case RecordKey.Heartbeat heartbeat -> Math.floorMod(heartbeat.nodeId(), COUNT);
-        // The other keys describe the whole state topic.
-default -> key instanceof RecordKey.OfMirror it ? of(it.mirror()) : 0;
-};
+        return switch (key) {
+            case RecordKey.MirrorPartitionState state -> of(state.id());
+            case RecordKey.Verification verification -> of(verification.id());
+            case RecordKey.Heartbeat heartbeat -> Math.floorMod(heartbeat.nodeId(), COUNT);
+            // The other keys describe the whole state topic.
+            default -> key instanceof RecordKey.OfMirror it ? of(it.mirror()) : 0;
+        };
     }
 
     /** FNV-1a over the bytes, mixed so that every bit counts in the remainder. */

@@ -30,7 +30,8 @@ public final class KafkaClusterBuilder {
     private Duration startTimeout = Duration.ofMinutes(2);
     private Consumer<KafkaCluster> tracker = cluster -> {};
     private Optional<Path> baseDir = Optional.empty();
-    private Optional<Path> javaHome = Optional.ofNullable(System.getenv("KMIRRORD_TEST_BROKER_JAVA")).map(Path::of);
+    private Optional<Path> javaHome =
+            Optional.ofNullable(System.getenv("KMIRRORD_TEST_BROKER_JAVA")).map(Path::of);
     private Optional<String> metadataVersion = Optional.empty();
     private Map<String, String> client = Map.of();
 

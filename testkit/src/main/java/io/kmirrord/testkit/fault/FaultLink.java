@@ -136,7 +136,7 @@ public final class FaultLink implements AutoCloseable {
             if (admission == Admission.RESET) {
                 LinkConnection.lingerNot(client);
             }
-            var unused = client.close();
+            var _ = client.close();
             return;
         }
         LinkConnection connection = register(client);
@@ -150,7 +150,7 @@ public final class FaultLink implements AutoCloseable {
                 .option(ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(HALF_FULL_BYTES, FULL_BYTES))
                 .handler(connection.toClient())
                 .connect(target);
-        var unused = connecting.addListener(done -> {
+        var _ = connecting.addListener(done -> {
             if (done.isSuccess()) {
                 connection.connected(connecting.channel());
             } else {

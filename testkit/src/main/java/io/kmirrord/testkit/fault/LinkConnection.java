@@ -31,7 +31,7 @@ public final class LinkConnection {
         IntConsumer used = bytes -> usedNanos = System.nanoTime();
         this.toTarget = new Pipe(Direction.TO_TARGET, conditions, used);
         this.toClient = new Pipe(Direction.TO_CLIENT, conditions, used.andThen(fromTarget));
-        var unused = client.closeFuture().addListener(done -> oneSideClosed());
+        var _ = client.closeFuture().addListener(done -> oneSideClosed());
     }
 
     Pipe toTarget() {
@@ -45,9 +45,9 @@ public final class LinkConnection {
     /** Called on the event loop when the connection to the server is established. */
     void connected(Channel server) {
         target = server;
-        var unused = server.closeFuture().addListener(done -> oneSideClosed());
+        var _ = server.closeFuture().addListener(done -> oneSideClosed());
         if (closed) {
-            unused = server.close();
+            var _ = server.close();
             return;
         }
         toTarget.connect(server);
@@ -97,9 +97,9 @@ public final class LinkConnection {
             closed = true;
             toTarget.discard();
             toClient.discard();
-            var unused = client.close();
+            var _ = client.close();
             if (target != null) {
-                unused = target.close();
+                var _ = target.close();
             }
             whenClosed.accept(this);
         }

@@ -85,7 +85,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
     /** A reset by the peer arrives here; the end that follows it is passed on like any other. */
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        var unused = ctx.close();
+        var _ = ctx.close();
     }
 
     /** Writes the bytes that are due, then reads more or waits. */
@@ -107,7 +107,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
             writeHead(target);
         }
         if (queue.isEmpty() && ended) {
-            var unused = target.close();
+            var _ = target.close();
         } else if (queuedBytes < conditions.windowBytes() && from != null) {
             from.read();
         }
@@ -121,7 +121,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
             long slice = Math.max(1, Math.min(SLICE_BYTES, rate / SLICES_PER_SECOND));
             size = (int) Math.min(slice, size);
         }
-        var unused = target.writeAndFlush(head.readRetainedSlice(size), target.voidPromise());
+        var _ = target.writeAndFlush(head.readRetainedSlice(size), target.voidPromise());
         queuedBytes -= size;
         if (rate > 0) {
             long costNanos = TimeUnit.SECONDS.toNanos(size) / rate;

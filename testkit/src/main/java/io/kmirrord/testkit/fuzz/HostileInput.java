@@ -39,7 +39,7 @@ public record HostileInput(String reader, int rounds, long mostBytes) {
     public static long allocatedBy(String threads) {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().startsWith(threads))
-                .mapToLong(thread -> THREADS.getThreadAllocatedBytes(thread.getId()))
+                .mapToLong(thread -> THREADS.getThreadAllocatedBytes(thread.threadId()))
                 .sum();
     }
 

@@ -46,65 +46,69 @@ final class SimEffects {
         }
         SimBridge bridge = new SimBridge(cluster, options);
         SimCluster source = simulation.other(cluster);
-switch (effect) {
-case Effect.PersistState _, Effect.AnnounceState _ -> write(daemon, effect);
-case Effect.ReadSourcePosition _ -> {
-            SimLog log = source.leaderLog();
-            answer(daemon, log == null ? unreachable(id) : position(id, cluster, source, log));
-}
-case Effect.PutFence it -> {
-            int seen = source.leaderEpoch;
-            Failure refused = bridge.putFence(id.generation(), it.phase(), it.decideStop(), seen);
-            int stopEpoch = it.decideStop() && cluster.fence != null ? cluster.fence.stopEpoch() : -1;
-            answer(daemon, refused, new Event.FencePut(id, stopEpoch));
-}
-case Effect.DescribeLog _ -> answer(daemon, new Event.LogDescribed(id, describe(cluster)));
-case Effect.AskSourceEpoch it -> {
-            SimLog log = source.leaderLog();
-            EpochStart end = log == null ? null : log.endOffsetFor(it.epoch());
-            answer(daemon, end == null ? unreachable(id) : new Event.EpochAnswered(id, end.epoch(), end.startOffset()));
-}
-case Effect.MeasureCut it -> answer(daemon, measure(id, cluster, source, it.fromOffset()));
-case Effect.Salvage it -> {
-            salvage(cluster, it.fromOffset());
-            long saved = leaderEnd(cluster) - it.fromOffset();
-            answer(daemon, new Event.Salvaged(id, leaderEnd(cluster), saved, saved));
-}
-case Effect.Truncate it -> {
-            Failure refused = bridge.truncate(id.generation(), it.offset(), it.savedTo(), it.nextEpoch());
-            answer(daemon, refused, new Event.CutDone(id, leaderEnd(cluster)));
-}
-case Effect.RestartAt it -> answer(
-                    daemon,
-                    bridge.restartAt(id.generation(), it.offset(), it.savedTo(), source),
-                    new Event.CutDone(id, leaderEnd(cluster)));
-case Effect.AwaitBarrier it -> await(daemon, bridge.barrierReached(it.offset(), it.allReplicas()), new Event.BarrierReached(id));
-case Effect.CompareTail it -> answer(daemon, compareTail(it, cluster, source));
-case Effect.RaiseEpoch it -> {
-            if (cluster.ensureEpoch(it.minEpoch())) {
-                simulation.leadershipChanged(cluster);
+        switch (effect) {
+            case Effect.PersistState _, Effect.AnnounceState _ -> write(daemon, effect);
+            case Effect.ReadSourcePosition _ -> {
+                SimLog log = source.leaderLog();
+                answer(daemon, log == null ? unreachable(id) : position(id, cluster, source, log));
             }
-            answer(daemon, new Event.EpochRaised(id));
-}
-case Effect.StartFetcher it -> startFetcher(daemon, bridge, it);
-case Effect.StopFetcher _ -> {
-            daemon.fetcher = null;
-            answer(daemon, new Event.FetcherStopped(id));
-}
-case Effect.AwaitHighWatermark _ -> {
-            cluster.power.flush(SimPower.Flush.POSITION);
-            await(daemon, bridge.highWatermark() == leaderEnd(cluster), mirroredEnd(id, cluster));
-}
-case Effect.AbortOpen _ -> appendAndAwait(daemon, bridge, true);
-case Effect.PutMark it -> putMark(daemon, bridge, it);
-case Effect.FindMark it -> answer(daemon, new Event.MarkPut(id, bridge.findMark(it.lmo())));
-case Effect.OpenPartition it -> open(daemon, bridge, it);
-case Effect.ScheduleRetry it -> {
-            daemon.timers.add(new SimDaemon.Timer(simulation.nowMs() + it.delayMs(), id));
-            done(daemon, null);
-}
-case Effect.ReportFailure _, Effect.ReportGap _ -> done(daemon, null);
-}
+            case Effect.PutFence it -> {
+                int seen = source.leaderEpoch;
+                Failure refused = bridge.putFence(id.generation(), it.phase(), it.decideStop(), seen);
+                int stopEpoch = it.decideStop() && cluster.fence != null ? cluster.fence.stopEpoch() : -1;
+                answer(daemon, refused, new Event.FencePut(id, stopEpoch));
+            }
+            case Effect.DescribeLog _ -> answer(daemon, new Event.LogDescribed(id, describe(cluster)));
+            case Effect.AskSourceEpoch it -> {
+                SimLog log = source.leaderLog();
+                EpochStart end = log == null ? null : log.endOffsetFor(it.epoch());
+                answer(
+                        daemon,
+                        end == null ? unreachable(id) : new Event.EpochAnswered(id, end.epoch(), end.startOffset()));
+            }
+            case Effect.MeasureCut it -> answer(daemon, measure(id, cluster, source, it.fromOffset()));
+            case Effect.Salvage it -> {
+                salvage(cluster, it.fromOffset());
+                long saved = leaderEnd(cluster) - it.fromOffset();
+                answer(daemon, new Event.Salvaged(id, leaderEnd(cluster), saved, saved));
+            }
+            case Effect.Truncate it -> {
+                Failure refused = bridge.truncate(id.generation(), it.offset(), it.savedTo(), it.nextEpoch());
+                answer(daemon, refused, new Event.CutDone(id, leaderEnd(cluster)));
+            }
+            case Effect.RestartAt it ->
+                answer(
+                        daemon,
+                        bridge.restartAt(id.generation(), it.offset(), it.savedTo(), source),
+                        new Event.CutDone(id, leaderEnd(cluster)));
+            case Effect.AwaitBarrier it ->
+                await(daemon, bridge.barrierReached(it.offset(), it.allReplicas()), new Event.BarrierReached(id));
+            case Effect.CompareTail it -> answer(daemon, compareTail(it, cluster, source));
+            case Effect.RaiseEpoch it -> {
+                if (cluster.ensureEpoch(it.minEpoch())) {
+                    simulation.leadershipChanged(cluster);
+                }
+                answer(daemon, new Event.EpochRaised(id));
+            }
+            case Effect.StartFetcher it -> startFetcher(daemon, bridge, it);
+            case Effect.StopFetcher _ -> {
+                daemon.fetcher = null;
+                answer(daemon, new Event.FetcherStopped(id));
+            }
+            case Effect.AwaitHighWatermark _ -> {
+                cluster.power.flush(SimPower.Flush.POSITION);
+                await(daemon, bridge.highWatermark() == leaderEnd(cluster), mirroredEnd(id, cluster));
+            }
+            case Effect.AbortOpen _ -> appendAndAwait(daemon, bridge, true);
+            case Effect.PutMark it -> putMark(daemon, bridge, it);
+            case Effect.FindMark it -> answer(daemon, new Event.MarkPut(id, bridge.findMark(it.lmo())));
+            case Effect.OpenPartition it -> open(daemon, bridge, it);
+            case Effect.ScheduleRetry it -> {
+                daemon.timers.add(new SimDaemon.Timer(simulation.nowMs() + it.delayMs(), id));
+                done(daemon, null);
+            }
+            case Effect.ReportFailure _, Effect.ReportGap _ -> done(daemon, null);
+        }
     }
 
     private void write(SimDaemon daemon, Effect effect) {

@@ -111,7 +111,7 @@ public record MirrorChanges(Invocation call, ChangeMode change) {
         var carried = new Change(call, change, "sync", call.mirror(), stamp);
         Requests requests = new Requests(call, destination, call.mirror(), change.timeout());
         long expiresMs = requests.expiresMs();
-        var unused = destination.readToEnd(view -> MirrorSnapshot.definition(view, call.mirror()));
+        var _ = destination.readToEnd(view -> MirrorSnapshot.definition(view, call.mirror()));
         destination
                 .read(view -> StateQuota.of(view, call.mirror(), stamp.nowMs()))
                 .require();

@@ -139,7 +139,7 @@ public final class HttpListener implements AutoCloseable {
 
     /** Blocks until the listener is closed. */
     public void await() throws InterruptedException {
-        Future<?> unused = listening.closeFuture().await();
+        var _ = listening.closeFuture().await();
     }
 
     private void accept(SocketChannel channel, Optional<SslContext> ssl) {
@@ -147,10 +147,10 @@ public final class HttpListener implements AutoCloseable {
         // A proxy carries the connections of many callers, so only the total limits it.
         String holder = proxies.contains(address) ? channel.id().asLongText() : address;
         if (!connections.take(holder)) {
-            Future<?> unused = channel.close();
+            var _ = channel.close();
             return;
         }
-        Future<?> unused = channel.closeFuture().addListener(closed -> connections.release(holder));
+        var _ = channel.closeFuture().addListener(closed -> connections.release(holder));
         ssl.ifPresent(context -> channel.pipeline().addLast(context.newHandler(channel.alloc())));
         channel.pipeline()
                 .addLast(
@@ -161,10 +161,10 @@ public final class HttpListener implements AutoCloseable {
 
     private static Future<?> closeAfter(Channel channel, Duration time) {
         Runnable close = () -> {
-            Future<?> unused = channel.close();
+            var _ = channel.close();
         };
         Future<?> deadline = channel.eventLoop().schedule(close, time.toMillis(), TimeUnit.MILLISECONDS);
-        Future<?> unused = channel.closeFuture().addListener(closed -> deadline.cancel(false));
+        var _ = channel.closeFuture().addListener(closed -> deadline.cancel(false));
         return deadline;
     }
 
@@ -186,8 +186,7 @@ public final class HttpListener implements AutoCloseable {
                 CliException failure = CliError.API_BAD_REQUEST.withRemedy(
                         "divide its lists among several requests, or omit topics to select all",
                         "its body is too large; accepted: up to " + MAX_BODY_BYTES + " bytes");
-                Future<?> unused =
-                        context.writeAndFlush(encode(new ApiResponse(413, ErrorReport.of(failure), Map.of())));
+                var _ = context.writeAndFlush(encode(new ApiResponse(413, ErrorReport.of(failure), Map.of())));
             }
         }
     }
@@ -240,7 +239,7 @@ public final class HttpListener implements AutoCloseable {
                     "Closing the connection from {} after {}",
                     address,
                     cause.getClass().getName());
-            Future<?> unused = context.close();
+            var _ = context.close();
         }
     }
 
@@ -283,8 +282,8 @@ public final class HttpListener implements AutoCloseable {
     }
 
     private static void send(Channel channel, ApiResponse response) {
-        Future<?> unusedDeadline = closeAfter(channel, SEND_TIME);
-        Future<?> unused = channel.writeAndFlush(encode(response)).addListener(ChannelFutureListener.CLOSE);
+        var _ = closeAfter(channel, SEND_TIME);
+        var _ = channel.writeAndFlush(encode(response)).addListener(ChannelFutureListener.CLOSE);
     }
 
     private static FullHttpResponse encode(ApiResponse response) {
@@ -304,6 +303,6 @@ public final class HttpListener implements AutoCloseable {
     @Override
     public void close() {
         workers.shutdownNow();
-        Future<?> unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+        var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

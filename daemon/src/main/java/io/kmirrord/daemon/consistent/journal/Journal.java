@@ -325,7 +325,7 @@ public final class Journal {
 
         private CompletableFuture<Long> send(String key, byte[] value) {
             CompletableFuture<Long> offset = new CompletableFuture<>();
-            var unused = producer.send(
+            var _ = producer.send(
                     new ProducerRecord<>(partition.topic(), 0, key.getBytes(StandardCharsets.UTF_8), value),
                     (written, problem) -> {
                         if (problem == null) {

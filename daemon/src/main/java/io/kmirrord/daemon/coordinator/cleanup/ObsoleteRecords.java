@@ -196,23 +196,24 @@ record ObsoleteRecords(
     }
 
     private boolean isObsolete(StateRecord record, long sinceGeneration, Set<String> forgotten, Absence absence) {
-return switch (record.key()) {
-case RecordKey.MirrorTopic key -> {
-            DesiredTopic newest = topics.get(key.topic());
-            // Each stop of the current generation stays: its operation records whether the topic was promoted.
-            yield newest == null
-                    || forgotten.contains(key.topic())
-                    || key.generation() < newest.generation()
-                    || (!isStop(record) && key.revision() < newest.desired().revision());
-}
-case RecordKey.OfTopic key -> forgotten.contains(key.topic());
-case RecordKey.MirrorPartitionState key when key.generation() < sinceGeneration -> true;
-default -> TopicRef.of(record)
-                .filter(topic -> isClaimed(topic)
-                        ? forgotten.contains(topic.name())
-                        : absence.onDestination(topic.name(), topic.id()))
-                .isPresent();
-};
+        return switch (record.key()) {
+            case RecordKey.MirrorTopic key -> {
+                DesiredTopic newest = topics.get(key.topic());
+                // Each stop of the current generation stays: its operation records whether the topic was promoted.
+                yield newest == null
+                        || forgotten.contains(key.topic())
+                        || key.generation() < newest.generation()
+                        || (!isStop(record) && key.revision() < newest.desired().revision());
+            }
+            case RecordKey.OfTopic key -> forgotten.contains(key.topic());
+            case RecordKey.MirrorPartitionState key when key.generation() < sinceGeneration -> true;
+            default ->
+                TopicRef.of(record)
+                        .filter(topic -> isClaimed(topic)
+                                ? forgotten.contains(topic.name())
+                                : absence.onDestination(topic.name(), topic.id()))
+                        .isPresent();
+        };
     }
 
     private static boolean isStop(StateRecord record) {

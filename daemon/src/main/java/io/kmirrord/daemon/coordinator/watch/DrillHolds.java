@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -61,7 +60,7 @@ public final class DrillHolds {
     }
 
     private void send(StateView.DesiredTopic topic, int minutes) {
-        CompletableFuture<?> unused = calls.parts()
+        var _ = calls.parts()
                 .controller()
                 .holdCompaction(new Request.HoldCompaction(
                         new MirrorRef(topic.mirror(), topic.generation()),

@@ -33,7 +33,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -222,7 +221,7 @@ public final class FailbackDeadlines {
                     stop.partitions().entrySet().iterator().next();
             PartitionId id = new PartitionId(
                     calls.mirror(), Objects.requireNonNull(stop.desired().topicId()), any.getKey());
-            CompletableFuture<?> unused = calls.parts()
+            var _ = calls.parts()
                     .source()
                     .position(id, stop.desired().topic())
                     .thenApply(any.getValue()::isFailedBack)

@@ -123,7 +123,7 @@ public final class ReplicaOrders {
      */
     public void check(Set<Integer> led) {
         if (writes == 0 && !unwritten.isEmpty()) {
-            CompletableFuture<Boolean> unused = write(Map.copyOf(unwritten));
+            var _ = write(Map.copyOf(unwritten));
         }
         if (!led.contains(STATE_PARTITION)) {
             restorations.reset();

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -53,7 +52,7 @@ public final class ServiceNotifier implements AutoCloseable {
         post(List.of("READY=1", "STATUS=running"));
         settings.watchdog().ifPresent(limit -> {
             long periodNanos = period(limit).toNanos();
-            Future<?> unused = thread.scheduleAtFixedRate(
+            var _ = thread.scheduleAtFixedRate(
                     () -> heartbeat(liveness), periodNanos, periodNanos, TimeUnit.NANOSECONDS);
         });
     }

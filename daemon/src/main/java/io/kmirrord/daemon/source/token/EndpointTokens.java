@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kmirrord.protocol.security.TokenLogin;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.URL;
+import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -102,7 +102,8 @@ public final class EndpointTokens extends TokenLogin {
 
     private String post(HttpRequestFormatter format) throws ExecutionException {
         try {
-            HttpURLConnection connection = (HttpURLConnection) new URL(origin()).openConnection();
+            HttpURLConnection connection =
+                    (HttpURLConnection) URI.create(origin()).toURL().openConnection();
             try {
                 if (connection instanceof HttpsURLConnection https) {
                     https.setSSLSocketFactory(tls);

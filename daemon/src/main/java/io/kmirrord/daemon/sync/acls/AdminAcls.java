@@ -148,12 +148,12 @@ public record AdminAcls(Supplier<CompletableFuture<Admin>> admin) implements Clu
     }
 
     private static Optional<AclRefusal.Kind> kind(Throwable cause) {
-return switch (cause) {
-case AuthorizationException _ -> Optional.of(AclRefusal.Kind.DENIED);
-case SecurityDisabledException _ -> Optional.of(AclRefusal.Kind.NO_AUTHORIZER);
-case UnsupportedVersionException _ -> Optional.of(AclRefusal.Kind.UNSUPPORTED);
-default -> Problems.isOfOneItem(cause) ? Optional.of(AclRefusal.Kind.INVALID) : Optional.empty();
-};
+        return switch (cause) {
+            case AuthorizationException _ -> Optional.of(AclRefusal.Kind.DENIED);
+            case SecurityDisabledException _ -> Optional.of(AclRefusal.Kind.NO_AUTHORIZER);
+            case UnsupportedVersionException _ -> Optional.of(AclRefusal.Kind.UNSUPPORTED);
+            default -> Problems.isOfOneItem(cause) ? Optional.of(AclRefusal.Kind.INVALID) : Optional.empty();
+        };
     }
 
     private static CompletableFuture<Map<AclBinding, AclRefusal>> refusals(
