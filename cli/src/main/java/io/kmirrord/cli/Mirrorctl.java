@@ -65,8 +65,7 @@ public final class Mirrorctl {
     public static CommandLine commandLine(Context context, Consumer<CommandLine> more) {
         CommandLine line = Verbs.addTo(new CommandLine(new Program(context)));
         more.accept(line);
-        line.addSubcommand(new CommandLine.HelpCommand());
-        CommandGroups.install(line);
+        HelpLayout.addHelpCommand(line);
         return configured(line, context);
     }
 
@@ -76,6 +75,7 @@ public final class Mirrorctl {
         Examples.install(line);
         return line.setOut(console.out())
                 .setErr(console.err())
+                .setHelpFactory(HelpLayout::new)
                 .setUsageHelpWidth(WIDTH)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))

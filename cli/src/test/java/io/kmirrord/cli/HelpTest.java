@@ -109,6 +109,46 @@ final class HelpTest {
                 .containsExactlyInAnyOrderElementsOf(root.getSubcommands().keySet().stream()
                         .filter(name -> !name.equals("help"))
                         .toList());
-        assertThat(root.getUsageMessage().lines()).allMatch(line -> line.length() <= 80);
+        assertThat(help("help", "--all").lines()).allMatch(line -> line.length() <= 80);
+    }
+
+    @Test
+    void theHelpStartsWithTheEverydayCommandsAndListsTheOthersOnRequest() {
+        List<String> everyday = CommandGroups.EVERYDAY.stream()
+                .flatMap(group -> group.commands().stream())
+                .toList();
+        String brief = help("--help");
+
+        assertThat(everyday).hasSize(15);
+        assertThat(listed(brief)).isEqualTo(everyday);
+        assertThat(brief).containsSubsequence("Prepare:", "Recover:", "mirrorctl help --all", "--cluster");
+        assertThat(listed(help("help", "--all")))
+                .startsWith(everyday.toArray(String[]::new))
+                .containsExactlyInAnyOrderElementsOf(root().getSubcommands().keySet());
+    }
+
+    @Test
+    void everyOptionIsInTheHelpOfItsCommandOrAmongTheCommonOnes() {
+        String common = help("help", "--all");
+
+        assertThat(below(root())).allSatisfy(command -> {
+            String own = command.commandLine().getUsageMessage();
+            assertThat(command.options())
+                    .filteredOn(option -> !option.hidden() && !own.contains(option.longestName()))
+                    .allMatch(option -> own.contains("Common options") && common.contains(option.longestName()));
+        });
+    }
+
+    private static String help(String... arguments) {
+        Capture console = new Capture();
+        assertThat(console.run(arguments)).isZero();
+        return console.out();
+    }
+
+    private static List<String> listed(String help) {
+        return help.lines()
+                .filter(line -> line.matches(" {2}[a-z].*"))
+                .map(line -> line.strip().split(" ", -1)[0])
+                .toList();
     }
 }

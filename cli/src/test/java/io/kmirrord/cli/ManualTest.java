@@ -23,6 +23,8 @@ final class ManualTest {
                 .doesNotContain("mirrorctl-help.1");
         Golden.check("man-failover.txt", Files.readString(dir.resolve("man/mirrorctl-failover.1")));
         assertThat(Files.readString(dir.resolve("completion/mirrorctl")))
-                .contains("failover", "--degraded", "on.long.pause");
+                .contains("failover", "--degraded", "on.long.pause", "migrate-mm2", "--state-topic");
+        assertThat(Files.readString(dir.resolve("man/mirrorctl.1")))
+                .contains(".B failover", ".B pause", ".B \\-\\-state\\-topic");
     }
 }

@@ -19,6 +19,8 @@ final class MirrorctlTest {
     @ParameterizedTest
     @CsvSource({
         "mirrorctl.txt, --help",
+        "mirrorctl.txt, help",
+        "all.txt, help --all",
         "create.txt, create --help",
         "delete.txt, delete --help",
         "list.txt, list --help",

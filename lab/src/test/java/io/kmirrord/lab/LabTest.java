@@ -114,8 +114,8 @@ final class LabTest {
     @Test
     void thePackagedCommandsAreAvailableToo() {
         assertThat(console.run("sandbox", "help")).isEqualTo(ExitCode.OK);
-        assertThat(console.run("--help")).isEqualTo(ExitCode.OK);
-        assertThat(console.out()).contains("failover", "demo", "sandbox");
+        assertThat(console.run("help", "--all")).isEqualTo(ExitCode.OK);
+        assertThat(console.out()).contains("  failover ", "  demo ", "  sandbox ", "  bench ");
         console.run("sandbox", "dwn");
         assertThat(console.err()).doesNotContain("Did you mean");
     }
