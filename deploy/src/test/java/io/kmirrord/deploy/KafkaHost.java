@@ -54,7 +54,7 @@ final class KafkaHost implements AutoCloseable {
     /** Starts a host called west or east, and its Kafka node. */
     static KafkaHost start(Path folder, String name) throws IOException, InterruptedException {
         KafkaHost started = boot(folder, name, 1);
-        started.installKafka("");
+        started.installKafka("auto.create.topics.enable=false\n");
         started.awaitServing();
         return started;
     }

@@ -33,7 +33,6 @@ final class SecuredHosts {
             ssl.keystore.type=PEM
             ssl.keystore.location=/opt/broker.pem
             super.users=User:ANONYMOUS;User:admin
-            auto.create.topics.enable=true
             default.replication.factor=%4$d
             offsets.topic.replication.factor=%4$d
             transaction.state.log.replication.factor=%4$d

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SetupMigrationIT {
     private static final String ORDERS = "orders";
     private static final TopicPartition FIRST = new TopicPartition(ORDERS, 0);
-    private static final String NO_AUTHORIZER = "authorizer.class.name=\nauto.create.topics.enable=true\n";
+    private static final String NO_AUTHORIZER = "authorizer.class.name=\n";
 
     @TempDir
     Path folder;

@@ -15,13 +15,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists the points that a reviewer must know, and the steps that remain. Reads only whether the supplied credentials exist. */
-record Advice(Site site, Layout layout, Passwords passwords) {
+record Advice(Site site, Layout layout, Passwords passwords, Map<String, BrokerChanges> brokers) {
     List<String> notes() {
         List<String> notes = new ArrayList<>();
         SetupOptions options = site.options();
@@ -182,16 +183,16 @@ record Advice(Site site, Layout layout, Passwords passwords) {
     }
 
     private SetupReport.Step installation(ClusterFacts cluster) {
-        BrokerChanges changes = BrokerChanges.of(cluster, site.peerOf(cluster));
+        BrokerChanges changes = Objects.requireNonNull(brokers.get(cluster.name()));
         boolean archives = site.options().archives();
         List<String> details = new ArrayList<>();
         List<String> commands = new ArrayList<>(
                 List.of("sh " + layout.word(cluster.name() + "/" + NodeFiles.SCRIPT) + " /opt/kafka/libs"));
-        changes.properties()
+        changes.pending()
                 .forEach((key, value) -> details.add(
                         Printable.line(cluster.name() + "/" + BrokerChanges.FILE + " sets " + key + "=" + value)));
-        changes.manual().forEach(change -> details.add("before the restart: " + change));
-        if (!changes.properties().isEmpty()) {
+        changes.advice().forEach(line -> details.add("not changed: " + line));
+        if (!changes.pending().isEmpty()) {
             commands.add("cat " + layout.word(cluster.name() + "/" + BrokerChanges.FILE)
                     + " >> /etc/kafka/server.properties");
         }

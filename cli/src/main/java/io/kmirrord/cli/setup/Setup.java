@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
+import io.kmirrord.bridge.files.OperatorFiles;
 import io.kmirrord.cli.definitions.MirrorDefinition;
 import io.kmirrord.cli.definitions.MirrorsFile;
 import io.kmirrord.cli.io.CliError;
@@ -77,12 +78,18 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
                     .map(gap -> Site.of(options.with(OffsetGaps.SETTING, gap), destination, source))
                     .orElse(checked);
 
-            Advice advice = new Advice(site, layout, passwords);
+            Map<String, BrokerChanges> brokers = new TreeMap<>();
+            for (ClusterFacts cluster : site.installed()) {
+                Map<String, String> earlier =
+                        OperatorFiles.properties(out.read(cluster.name() + "/" + BrokerChanges.FILE));
+                brokers.put(cluster.name(), BrokerChanges.of(cluster, site.peerOf(cluster), earlier));
+            }
+            Advice advice = new Advice(site, layout, passwords, brokers);
             Map<String, String> words = new TreeMap<>();
             adminFiles.forEach((cluster, file) -> words.put(cluster, Commands.word(file.toString())));
             List<String> notes = advice.notes();
             List<SetupReport.Step> steps = advice.steps(words);
-            SiteFiles files = new SiteFiles(site, layout, passwords);
+            SiteFiles files = new SiteFiles(site, layout, passwords, brokers);
             Map<String, String> reviewed = files.reviewed();
             reviewed.put(
                     "README.md",

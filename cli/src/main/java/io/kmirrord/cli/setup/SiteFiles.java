@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Assembles the content of both directories, except for the passwords and the README. Pure. */
-record SiteFiles(Site site, Layout layout, Passwords passwords) {
+record SiteFiles(Site site, Layout layout, Passwords passwords, Map<String, BrokerChanges> brokers) {
     /** Returns the files for review, by their relative paths. */
     Map<String, String> reviewed() {
         Map<String, String> files = new LinkedHashMap<>();
@@ -35,10 +35,8 @@ record SiteFiles(Site site, Layout layout, Passwords passwords) {
             new NodeFiles(site, cluster, layout)
                     .files()
                     .forEach((path, text) -> files.put(cluster.name() + "/" + path, text));
-            files.put(
-                    cluster.name() + "/" + BrokerChanges.FILE,
-                    BrokerChanges.of(cluster, site.peerOf(cluster)).text());
         }
+        brokers.forEach((cluster, changes) -> files.put(cluster + "/" + BrokerChanges.FILE, changes.text()));
         return files;
     }
 

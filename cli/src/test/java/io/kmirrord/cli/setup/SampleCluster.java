@@ -45,6 +45,10 @@ final class SampleCluster {
     }
 
     ClusterFacts facts() {
+        return facts(new ClusterFacts.BrokerFacts(Map.of(1, configs), Map.of(), Set.of()));
+    }
+
+    ClusterFacts facts(ClusterFacts.BrokerFacts brokers) {
         return new ClusterFacts(
                 name,
                 name + "-id",
@@ -53,7 +57,7 @@ final class SampleCluster {
                 "__mirror_progress",
                 security,
                 versions,
-                new ClusterFacts.BrokerFacts(Map.of(1, configs), Map.of(), Set.of()),
+                brokers,
                 Optional.of(acls).filter(all -> authorizer),
                 users,
                 topics,

@@ -314,7 +314,7 @@ final class SetupTest {
                 .content()
                 .contains("\nauto.create.topics.enable=false\n", "transaction.max.timeout.ms=3600000");
         assertThat(site("west/server.properties")).content().doesNotContain("=");
-        assertThat(text).containsSubsequence("node of west", "before the restart: set super.users");
+        assertThat(text).containsSubsequence("node of west", "not changed: super.users is not set on broker 1");
     }
 
     @Test

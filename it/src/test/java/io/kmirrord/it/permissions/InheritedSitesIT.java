@@ -223,12 +223,12 @@ final class InheritedSitesIT {
         Map<String, String> settings = new HashMap<>();
         for (String setting : printed(report, "what to do: set (\\S+) in server.properties of broker 1")) {
             String[] parts = setting.split("=", 2);
-            // The operator reads a hidden value in the source's file.
-            settings.put(parts[0], parts.length == 2 ? parts[1] : "true");
+            settings.put(parts[0], parts[1]);
         }
-        assertThat(settings)
-                .as(report)
-                .containsOnlyKeys(ALLOW_EVERYONE, "offset.metadata.max.bytes", "transaction.max.timeout.ms");
+        assertThat(settings).as(report).containsOnlyKeys("offset.metadata.max.bytes", "transaction.max.timeout.ms");
+        // No step opens the destination. This operator decides to, instead of granting the ACLs.
+        assertThat(report).contains(ALLOW_EVERYONE + " is not set on broker 1", "applications need their own ACLs");
+        settings.put(ALLOW_EVERYONE, "true");
         // The operator compares the two files for a key that is not checked.
         printed(report, "Not checked: .*(super[.]users)").forEach(key -> settings.put(key, SUPER_USERS));
         east.cluster()

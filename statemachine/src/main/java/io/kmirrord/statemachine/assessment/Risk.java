@@ -72,7 +72,7 @@ public enum Risk {
     BROKERS_DIFFER(
             Status.OPEN,
             "applications could fail, because the destination's brokers have other settings",
-            "change each on the destination, or add broker-settings:KEY to check.dismissed if no application relies on it"),
+            "follow each step, and add broker-settings:KEY to check.dismissed once no application relies on the source's value"),
     STATE_LOG_WITHOUT_GAP(
             Status.OPEN,
             "these look like state logs and get no offset gap, so Flink or Spark would skip records",

@@ -42,10 +42,11 @@ public record BrokerComparison(List<BrokerDifference> differences, List<String> 
             Set<GroupFeature> used,
             Set<String> dismissed) {
         Set<Requirement> requirements = new LinkedHashSet<>();
-        Set<String> protocols = new TreeSet<>();
+        Map<String, Integer> protocols = new TreeMap<>();
         new TreeMap<>(source).values().forEach(broker -> {
             requirements.addAll(Requirement.of(broker, used));
-            Endpoint.of(broker).forEach(endpoint -> protocols.add(endpoint.protocol()));
+            Endpoint.of(broker)
+                    .forEach(endpoint -> protocols.merge(endpoint.protocol(), endpoint.strength(broker), Math::max));
         });
         Set<String> notChecked = new TreeSet<>();
         Map<BrokerDifference, List<Integer>> brokers = new LinkedHashMap<>();
@@ -59,8 +60,7 @@ public record BrokerComparison(List<BrokerDifference> differences, List<String> 
                             .add(id));
         });
         List<BrokerDifference> differences = new ArrayList<>(missingFeatures(destination, features, used));
-        brokers.forEach((one, ids) -> differences.add(
-                new BrokerDifference(one.key(), one.change(), one.property(), one.wanted(), one.present(), ids)));
+        brokers.forEach((one, ids) -> differences.add(one.on(ids)));
         differences.removeIf(one -> dismissed.contains(one.key()));
         differences.sort(Comparator.comparing(BrokerDifference::key).thenComparing(BrokerDifference::property));
         notChecked.removeAll(dismissed);
@@ -94,6 +94,7 @@ public record BrokerComparison(List<BrokerDifference> differences, List<String> 
                                 needed.feature(),
                                 Integer.toString(needed.level()),
                                 Integer.toString(present.finalized()),
+                                Integer.toString(needed.level()),
                                 List.of()));
             }
         }

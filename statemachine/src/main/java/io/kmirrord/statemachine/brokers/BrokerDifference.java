@@ -6,7 +6,6 @@ import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.Printable;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -14,21 +13,30 @@ import java.util.stream.Collectors;
  *
  * @param key the config or feature, without a listener prefix; an operator dismisses the difference by this name
  * @param property the name to set, with a listener prefix where one applies
- * @param wanted the value, feature level or security protocol to set; empty if Kafka hides it, or the property must have none
+ * @param wanted the value, feature level or security protocol to set; for {@link Change#APPLICATIONS}, what they need
  * @param present the destination's value
+ * @param source the source's value
  * @param brokers the destination's brokers that differ, ascending; empty for a feature
  */
 public record BrokerDifference(
-        String key, Change change, String property, String wanted, String present, List<Integer> brokers) {
+        String key,
+        Change change,
+        String property,
+        String wanted,
+        String present,
+        String source,
+        List<Integer> brokers) {
+    /** Stands for a value that Kafka withholds. */
+    static final String HIDDEN = "set to a hidden value";
+
     private static final int LONGEST_VALUE = 2_000;
-    private static final Set<String> BYPASS_ACLS = Set.of("allow.everyone.if.no.acl.found", "super.users");
 
     /** The action that resolves a difference. */
     public enum Change {
         /** Set the value in {@code server.properties}, and restart. */
         FILE,
-        /** As {@link #FILE}, with the value from the source's file, which Kafka hides. */
-        HIDDEN,
+        /** Adapt the applications, because the source's value could weaken the destination or lock out its clients. */
+        APPLICATIONS,
         /** Add a listener, and restart. */
         LISTENER,
         /** As {@link #FILE}; each new SASL mechanism also needs a JAAS configuration. */
@@ -46,26 +54,53 @@ public record BrokerDifference(
         brokers = List.copyOf(brokers);
     }
 
+    BrokerDifference on(List<Integer> ids) {
+        return new BrokerDifference(key, change, property, wanted, present, source, ids);
+    }
+
+    /** Returns both values and the remedy as one printable line, for a reader who has both clusters in view. */
+    public String explained(String sourceName) {
+        return values(sourceName)
+                + (change == Change.APPLICATIONS
+                        ? need()
+                        : steps().stream().map(Step::text).collect(Collectors.joining("; ", "; ", "")));
+    }
+
+    private String values(String sourceName) {
+        return Printable.shortLine(property) + " is " + shown(present) + (brokers.isEmpty() ? "" : " on " + where())
+                + ", but " + shown(source) + " on " + sourceName;
+    }
+
+    private String need() {
+        return "; applications need " + Printable.shortLine(wanted);
+    }
+
+    private static String shown(String value) {
+        return value.isEmpty()
+                ? "not set"
+                : value.length() > LONGEST_VALUE / 2 ? Printable.shortLine(value) : Printable.line(value);
+    }
+
+    private String where() {
+        return (brokers.size() == 1 ? "broker " : "brokers ")
+                + brokers.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    }
+
     /** Returns the remedy, as commands for the destination or as advice. Each text is one printable line. */
     public List<Step> steps() {
         String name = Printable.shortLine(property);
-        String where = (brokers.size() == 1 ? "broker " : "brokers ")
-                + brokers.stream().map(String::valueOf).collect(Collectors.joining(", "));
-        if (wanted.length() > LONGEST_VALUE) {
+        String where = where();
+        if (change != Change.APPLICATIONS && wanted.length() > LONGEST_VALUE) {
             return advice("set " + name + " to the source's value on " + where);
         }
         String value = Printable.line(wanted.replace("\\", "\\\\"));
         return switch (change) {
             case FILE ->
-                advice((wanted.isEmpty() ? "remove " + name + " from" : "set " + name + "=" + value + " in")
-                        + " server.properties of " + where + " (now "
-                        + (present.isEmpty() ? "empty" : Printable.shortLine(present)) + "), and restart");
-            case HIDDEN ->
-                advice("set " + name + " in server.properties of " + where
-                        + " as on the source (Kafka hides the value), and restart"
-                        + (BYPASS_ACLS.contains(key)
-                                ? "; safer: give the applications that rely on it their own ACLs, and dismiss the key"
-                                : ""));
+                advice("set " + name + "=" + value + " in server.properties of " + where + " (now "
+                        + (present.isEmpty() ? "empty" : Printable.shortLine(present)) + "), "
+                        + (ComparedKeys.namesClasses(key) ? "install the classes that it names, " : "")
+                        + "and restart");
+            case APPLICATIONS -> advice(values("the source") + need());
             case LISTENER -> advice("add a listener with the security protocol " + value + " to " + where);
             case MECHANISM ->
                 advice("set " + name + "=" + value + " in server.properties of " + where

@@ -73,6 +73,21 @@ public final class BrokerKeys {
         return InvisibleKeys.contains(key) ? Optional.of(Kind.INVISIBLE) : Optional.empty();
     }
 
+    /** Returns the maximum that a config must not exceed, or else the broker does not start; empty if it has none. */
+    public static Optional<String> boundOf(String key) {
+        String bound = key.equals("group.share.max.size")
+                ? "group.share.max.share.sessions"
+                : key.replaceFirst("^(group[.][a-z]+[.])(num[.])?", "$1max.");
+        return Optional.of(bound).filter(other -> !other.equals(key) && COMPARED.contains(other));
+    }
+
+    /** Returns whether a config is compared, and is neither a security setting nor the name of a class. */
+    public static boolean isTunable(String key) {
+        return !ComparedKeys.namesClasses(key)
+                && Stream.concat(ComparedKeys.ALL.stream(), Stream.of(ComparedKeys.PROTOCOLS))
+                        .anyMatch(one -> one.name().equals(key) && one.protection() != ComparedKey.Protection.SECURITY);
+    }
+
     /** Returns the kind of a feature's level, from 1; empty if it is not classified. */
     public static Optional<Kind> ofFeature(String name, int level) {
         if (Stream.of(GroupFeature.values()).anyMatch(one -> one.feature().equals(name) && one.level() == level)) {

@@ -14,10 +14,16 @@ import java.util.stream.Stream;
 
 /** Collects the requirements that one broker of the destination does not meet. For one thread. */
 final class DestinationBroker {
+    /** The mechanisms that can be compared with each other, the weakest first. */
+    private static final List<String> PASSWORD_MECHANISMS = List.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512");
+
     private final Map<String, BrokerConfig> configs;
     private final List<Endpoint> endpoints;
     private final List<BrokerDifference> listeners = new ArrayList<>();
     private final Map<String, BrokerDifference> byProperty = new LinkedHashMap<>();
+    /** The source's security protocols that this broker lacks, and must not get. */
+    private final Set<String> weakerProtocols = new HashSet<>();
+
     private final Set<String> notChecked = new HashSet<>();
 
     DestinationBroker(Map<String, BrokerConfig> configs) {
@@ -27,18 +33,47 @@ final class DestinationBroker {
 
     /** Returns the differences, without broker ids. */
     List<BrokerDifference> differences() {
-        return Stream.concat(listeners.stream(), byProperty.values().stream()).toList();
+        return Stream.concat(listeners.stream(), byProperty.values().stream().filter(this::isWithinBound))
+                .toList();
+    }
+
+    /** A value above a protected maximum would keep the broker from starting. The maximum's own difference remains. */
+    private boolean isWithinBound(BrokerDifference difference) {
+        return difference.change() == Change.APPLICATIONS
+                || BrokerKeys.boundOf(difference.key())
+                        .map(byProperty::get)
+                        .filter(bound -> bound.change() == Change.APPLICATIONS)
+                        .map(bound -> Direction.AT_LEAST.accepts(difference.wanted(), bound.present()))
+                        .orElse(true);
     }
 
     Set<String> notChecked() {
         return notChecked;
     }
 
-    void requireListener(String protocol) {
-        if (endpoints.stream().noneMatch(endpoint -> endpoint.protocol().equals(protocol))) {
-            listeners.add(new BrokerDifference(
-                    Endpoint.LISTENERS, Change.LISTENER, Endpoint.LISTENERS, protocol, "", List.of()));
+    /** Asks for a new listener only if it demands more of its clients than all present ones, so that it is no way around them. */
+    void requireListener(String protocol, int strength) {
+        if (endpoints.stream().anyMatch(endpoint -> endpoint.protocol().equals(protocol))) {
+            return;
         }
+        String sufficient = endpoints.stream()
+                .filter(endpoint -> endpoint.strength(configs) >= strength)
+                .map(Endpoint::protocol)
+                .distinct()
+                .collect(Collectors.joining(" or "));
+        if (!sufficient.isEmpty()) {
+            weakerProtocols.add(protocol);
+        }
+        listeners.add(new BrokerDifference(
+                Endpoint.LISTENERS,
+                sufficient.isEmpty() ? Change.LISTENER : Change.APPLICATIONS,
+                Endpoint.LISTENERS,
+                sufficient.isEmpty()
+                        ? protocol
+                        : "settings and credentials for " + sufficient + " if they use " + protocol,
+                endpoints.stream().map(Endpoint::protocol).distinct().collect(Collectors.joining(",")),
+                protocol,
+                List.of()));
     }
 
     void require(Requirement required) {
@@ -46,36 +81,52 @@ final class DestinationBroker {
         Endpoint source = required.endpoint();
         if (source == null) {
             if (!meets(required, key)) {
-                add(required, key, key);
+                add(required, key);
             }
+            return;
+        }
+        if (weakerProtocols.contains(source.protocol())) {
             return;
         }
         List<Endpoint> counterparts = Requirement.counterparts(source, endpoints);
         if (counterparts.stream().noneMatch(endpoint -> meets(required, endpoint.property(configs, key)))) {
             Endpoint closest = counterparts.get(0);
-            String effective = closest.property(configs, key);
-            // What the source sets for one listener must not change the destination's other listeners.
-            String overriding = required.property().replace(source.prefix(), closest.prefix());
             if (key.equals(Endpoint.MECHANISMS)) {
-                addMechanism(closest);
+                addMechanism(required.key(), closest);
             } else {
-                add(required, effective, overriding.length() > effective.length() ? overriding : effective);
+                add(required, closest.property(configs, key));
             }
         }
     }
 
-    /** A broker does not start if a listener has a mechanism without a JAAS configuration, so only one listener gets it. */
-    private void addMechanism(Endpoint closest) {
+    /**
+     * Asks for a mechanism only if it is stronger than the listener's present ones. A broker does not start if a listener has a mechanism
+     * without a JAAS configuration, so only one listener gets it.
+     */
+    private void addMechanism(ComparedKey key, Endpoint closest) {
         String property = closest.prefix() + Endpoint.MECHANISMS;
-        String present = endpoints.stream()
-                .filter(endpoint -> endpoint.hasSasl() && endpoint.listener().equals(closest.listener()))
+        List<String> enabled = endpoints.stream()
+                .filter(endpoint -> endpoint.protocol().equals(closest.protocol())
+                        && endpoint.listener().equals(closest.listener()))
                 .map(Endpoint::mechanism)
-                .collect(Collectors.joining(","));
+                .toList();
+        String present = String.join(",", enabled);
         BrokerDifference earlier = byProperty.get(property);
-        String wanted = Direction.INCLUDES.widened(closest.mechanism(), earlier == null ? present : earlier.wanted());
+        String lacking = Direction.INCLUDES.widened(closest.mechanism(), earlier == null ? "" : earlier.source());
+        boolean stronger = Direction.elements(lacking).stream()
+                .allMatch(mechanism -> PASSWORD_MECHANISMS
+                        .subList(0, Math.max(0, PASSWORD_MECHANISMS.indexOf(mechanism)))
+                        .containsAll(enabled));
         byProperty.put(
                 property,
-                new BrokerDifference(Endpoint.MECHANISMS, Change.MECHANISM, property, wanted, present, List.of()));
+                new BrokerDifference(
+                        key.name(),
+                        stronger ? Change.MECHANISM : Change.APPLICATIONS,
+                        property,
+                        stronger ? Direction.INCLUDES.widened(lacking, present) : key.need(),
+                        present,
+                        lacking,
+                        List.of()));
     }
 
     /** A requirement that cannot be judged counts as met, and is recorded as not checked. */
@@ -102,32 +153,48 @@ final class DestinationBroker {
         return true;
     }
 
-    /**
-     * @param effective the property that has the present value
-     * @param property the one to set
-     */
-    private void add(Requirement required, String effective, String property) {
+    /** @param property the one that has the present value */
+    private void add(Requirement required, String property) {
         ComparedKey key = required.key();
         BrokerConfig source = Objects.requireNonNull(required.source());
-        BrokerConfig present = Requirement.config(configs, key, effective);
-        String value = present == null ? "" : present.value();
+        BrokerConfig present = Requirement.config(configs, key, property);
+        String value = present == null ? "" : shown(present);
+        boolean kept = key.protects(present) || source.hidden() || (present != null && present.hidden());
+        // The source's brokers and listeners can differ, and one new value should satisfy them all.
+        BrokerDifference earlier = byProperty.get(property);
+        String demanded = earlier == null || source.hidden()
+                ? shown(source)
+                : key.direction().widened(source.value(), earlier.source());
         Change change;
-        if (source.hidden()) {
-            change = Change.HIDDEN;
+        String wanted;
+        if (kept) {
+            change = Change.APPLICATIONS;
+            wanted = need(key, value);
         } else if (present == null) {
             change = Change.UPGRADE;
+            wanted = demanded;
         } else {
-            change = switch (property.equals(effective) ? present.origin() : BrokerConfig.Origin.FILE) {
+            change = switch (present.origin()) {
                 case DEFAULT, FILE -> Change.FILE;
                 case CLUSTER -> Change.CLUSTER_CONFIG;
                 case BROKER -> Change.BROKER_CONFIG;
             };
+            // With each other's values, the two clusters would differ again.
+            wanted = Objects.requireNonNullElseGet(
+                    key.harmless(), () -> key.direction().widened(demanded, value));
         }
-        // The source's brokers and listeners can differ, and one new value should satisfy them all.
-        BrokerDifference earlier = byProperty.get(property);
-        String wanted = present == null || source.hidden()
-                ? source.value()
-                : key.direction().widened(source.value(), earlier == null ? value : earlier.wanted());
-        byProperty.put(property, new BrokerDifference(key.name(), change, property, wanted, value, List.of()));
+        byProperty.put(
+                property, new BrokerDifference(key.name(), change, property, wanted, value, demanded, List.of()));
+    }
+
+    private static String shown(BrokerConfig config) {
+        return config.hidden() ? BrokerDifference.HIDDEN : config.value();
+    }
+
+    private static String need(ComparedKey key, String present) {
+        if (key.name().equals(Endpoint.CLIENT_AUTH) && present.strip().equalsIgnoreCase("none")) {
+            return "a listener that requests their certificates, if those are their only credentials";
+        }
+        return key.need().isEmpty() ? ComparedKeys.ANY_NEED : key.need();
     }
 }

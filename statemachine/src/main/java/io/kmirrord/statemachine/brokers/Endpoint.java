@@ -67,6 +67,15 @@ record Endpoint(String listener, String protocol, String mechanism) {
         return protocol.endsWith("SSL");
     }
 
+    /** Orders endpoints by how much they demand of a client: nothing, TLS or SASL, both, or a certificate. */
+    int strength(Map<String, BrokerConfig> broker) {
+        BrokerConfig clientAuth = broker.get(property(broker, CLIENT_AUTH));
+        if (hasTls() && clientAuth != null && clientAuth.value().strip().equalsIgnoreCase("required")) {
+            return 3;
+        }
+        return (hasTls() ? 1 : 0) + (hasSasl() ? 1 : 0);
+    }
+
     /** Returns the prefix of this listener's overrides. */
     String prefix() {
         return OVERRIDE + listener + ".";

@@ -15,13 +15,11 @@ import org.jspecify.annotations.Nullable;
  * A value on the source that clients can depend on. Immutable.
  *
  * @param endpoint the source's endpoint to which the value applies; null if it applies to the whole broker
- * @param property the name under which the source has the value
  * @param source null if the source's Kafka version lacks the config
  */
 record Requirement(
         ComparedKey key,
         @Nullable Endpoint endpoint,
-        String property,
         @Nullable BrokerConfig source) {
     /** Values that are in effect on a broker that does not report the config. */
     private static final Map<String, String> IMPLIED =
@@ -40,17 +38,16 @@ record Requirement(
                     BrokerConfig value = key.name().equals(Endpoint.MECHANISMS)
                             ? explicit(endpoint.mechanism())
                             : config(broker, key, property);
-                    found.add(new Requirement(key, endpoint, property, value));
+                    found.add(new Requirement(key, endpoint, value));
                 }
             } else if (key.group() == null || used.contains(key.group())) {
-                found.add(new Requirement(key, null, key.name(), config(broker, key, key.name())));
+                found.add(new Requirement(key, null, config(broker, key, key.name())));
             }
         }
         Stream.of(GroupFeature.CONSUMER, GroupFeature.STREAMS)
                 .filter(used::contains)
                 .map(protocol -> explicit(protocol.name().toLowerCase(Locale.ROOT)))
-                .forEach(value ->
-                        found.add(new Requirement(ComparedKeys.PROTOCOLS, null, ComparedKeys.PROTOCOLS.name(), value)));
+                .forEach(value -> found.add(new Requirement(ComparedKeys.PROTOCOLS, null, value)));
         return found;
     }
 
@@ -76,17 +73,20 @@ record Requirement(
                             ? property.substring(Endpoint.OVERRIDE.length()).split("[.]", 2)
                             : new String[0];
                     if (listenerAndKey.length < 2) {
-                        return isClassified(property)
-                                ? Stream.empty()
-                                : Stream.of(ComparedKey.compared(property, Direction.SAME));
+                        return isClassified(property) ? Stream.empty() : Stream.of(unknown(property));
                     }
                     String key = listenerAndKey[1];
                     String withoutMechanism = key.substring(key.indexOf('.') + 1);
                     return isClassified(key) || isClassified(withoutMechanism)
                             ? Stream.empty()
-                            : Stream.of(ComparedKey.compared(key, Direction.SAME)
+                            : Stream.of(unknown(key)
                                     .onlyOn(endpoint -> endpoint.listener().equals(listenerAndKey[0])));
                 });
+    }
+
+    /** It can belong to an authorizer or to another security plugin. */
+    private static ComparedKey unknown(String key) {
+        return ComparedKey.compared(key, Direction.SAME).security(ComparedKeys.ANY_NEED);
     }
 
     private static boolean isClassified(String key) {

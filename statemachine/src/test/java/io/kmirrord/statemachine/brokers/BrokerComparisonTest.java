@@ -2,6 +2,7 @@
 package io.kmirrord.statemachine.brokers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
 import io.kmirrord.statemachine.brokers.BrokerConfig.Origin;
@@ -66,18 +67,19 @@ final class BrokerComparisonTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "transaction.max.timeout.ms | 3600000 | 900000 | 3600000",
-                "group.min.session.timeout.ms | 1000 | 6000 | 1000",
-                "offset.metadata.max.bytes | 65536 | 4096 | 65536",
-                "connections.max.idle.ms | -1 | 600000 | -1",
-                "delete.topic.enable | true | false | true",
-                "compression.type | producer | zstd | producer"
+                "transaction.max.timeout.ms | 3600000 | 900000",
+                "group.min.session.timeout.ms | 1000 | 6000",
+                "offset.metadata.max.bytes | 65536 | 4096",
+                "connections.max.idle.ms | -1 | 600000",
+                "delete.topic.enable | true | false",
+                "compression.type | producer | zstd"
             })
-    void onlyTheHarmfulDirectionDiffers(String key, String generous, String strict, String wanted) {
+    void onlyTheHarmfulDirectionDiffers(String key, String generous, String strict) {
         source.put(1, broker(key + "=" + generous));
         destination.put(1, broker(key + "=" + strict));
         assertThat(compare().differences())
-                .containsExactly(new BrokerDifference(key, Change.FILE, key, wanted, strict, List.of(1)));
+                .extracting(BrokerDifference::key, BrokerDifference::source, BrokerDifference::present)
+                .containsExactly(tuple(key, generous, strict));
 
         source.put(1, broker(key + "=" + strict));
         destination.put(1, broker(key + "=" + generous));
@@ -105,7 +107,11 @@ final class BrokerComparisonTest {
             })
     void aHiddenKeyDiffersIfOnlyTheSourceSetsItAndIsNotCheckedIfBothDo(String key) {
         source.put(1, broker(key + "=" + HIDDEN));
-        assertThat(advice()).singleElement().asString().startsWith("set " + key + " in server.properties of broker 1");
+        assertThat(advice())
+                .singleElement()
+                .asString()
+                .startsWith(
+                        key + " is not set on broker 1, but set to a hidden value on the source; applications need ");
         assertThat(compare().notChecked()).isEmpty();
 
         destination.put(1, broker(key + "=" + HIDDEN));
@@ -116,7 +122,7 @@ final class BrokerComparisonTest {
     }
 
     @Test
-    void aKeyThatBypassesAclsComesWithTheSaferRemedy() {
+    void aKeyThatBypassesAclsIsReplacedByAcls() {
         source.put(1, broker("allow.everyone.if.no.acl.found=" + HIDDEN));
 
         assertThat(advice()).singleElement().asString().contains("their own ACLs");
@@ -158,7 +164,7 @@ final class BrokerComparisonTest {
     void aLimitThatTheSourcesVersionLacksIsUnlimitedOnTheSource() {
         destination.put(1, broker("max.decompressed.message.bytes=1000"));
 
-        assertThat(compare().differences()).extracting(BrokerDifference::wanted).containsExactly("2147483639");
+        assertThat(compare().differences()).extracting(BrokerDifference::source).containsExactly("2147483639");
     }
 
     @Test
@@ -192,17 +198,17 @@ final class BrokerComparisonTest {
 
     @Test
     void aDynamicConfigIsChangedWhereItOverridesTheFile() {
-        source.put(1, broker("max.connections.per.ip=500"));
+        source.put(1, broker("offsets.retention.minutes=500"));
         Map<String, BrokerConfig> first = broker();
         Map<String, BrokerConfig> second = broker();
-        put(first, Origin.CLUSTER, "max.connections.per.ip=10");
-        put(second, Origin.BROKER, "max.connections.per.ip=20");
+        put(first, Origin.CLUSTER, "offsets.retention.minutes=10");
+        put(second, Origin.BROKER, "offsets.retention.minutes=20");
         destination.putAll(Map.of(1, first, 2, second));
 
         assertThat(advice())
                 .containsExactly(
-                        "kafka-configs.sh --alter --entity-type brokers --entity-default --add-config max.connections.per.ip=500",
-                        "kafka-configs.sh --alter --entity-type brokers --entity-name 2 --add-config max.connections.per.ip=500");
+                        "kafka-configs.sh --alter --entity-type brokers --entity-default --add-config offsets.retention.minutes=500",
+                        "kafka-configs.sh --alter --entity-type brokers --entity-name 2 --add-config offsets.retention.minutes=500");
     }
 
     @Test
@@ -230,10 +236,12 @@ final class BrokerComparisonTest {
                 .satisfiesExactly(
                         step -> assertThat(step).isEqualTo("add a listener with the security protocol SSL to broker 1"),
                         step -> assertThat(step)
-                                .startsWith("set listener.name.external.sasl.enabled.mechanisms=SCRAM-SHA-512,PLAIN "),
-                        step -> assertThat(step).startsWith("set listener.name.external.plain.sasl.jaas.config in "),
+                                .startsWith(
+                                        "listener.name.external.sasl.enabled.mechanisms is SCRAM-SHA-512 on broker 1, but PLAIN on"),
+                        step -> assertThat(step).startsWith("sasl.jaas.config is not set on broker 1"),
                         step -> assertThat(step)
-                                .startsWith("set ssl.principal.mapping.rules=RULE:^CN=(\\\\w+).*$/$1/ "));
+                                .startsWith(
+                                        "ssl.principal.mapping.rules is DEFAULT on broker 1, but RULE:^CN=(\\w+).*$/$1/ on"));
     }
 
     @Test
@@ -244,7 +252,124 @@ final class BrokerComparisonTest {
         put(strict, Origin.FILE, "listener.name.sasl_ssl.ssl.client.auth=required");
         destination.put(1, strict);
 
-        assertThat(advice()).singleElement().asString().startsWith("set listener.name.sasl_ssl.ssl.client.auth=none ");
+        assertThat(advice())
+                .singleElement()
+                .asString()
+                .isEqualTo("listener.name.sasl_ssl.ssl.client.auth is required on broker 1, but none on the source;"
+                        + " applications need a client certificate that both clusters trust");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "ssl.client.auth | none | required",
+                "ssl.enabled.protocols | TLSv1.2,TLSv1.3 | TLSv1.3",
+                "ssl.cipher.suites | '' | TLS_AES_256_GCM_SHA384",
+                "ssl.principal.mapping.rules | DEFAULT | RULE:^CN=(.*?),.*$/$1/",
+                "connections.max.reauth.ms | 0 | 3600000",
+                "max.connections | 2147483647 | 5000",
+                "max.connections.per.ip | 2147483647 | 100",
+                "max.connection.creation.rate | 2147483647 | 50",
+                "socket.request.max.bytes | 104857600 | 10485760",
+                "delete.topic.enable | true | false",
+                "create.topic.policy.class.name | '' | com.acme.Policy",
+                "principal.builder.class | com.acme.Any | com.acme.Strict",
+                "sasl.oauthbearer.expected.issuer | '' | https://idp.acme.example",
+                "sasl.oauthbearer.allow.unverified.audience | true | false",
+                "transaction.partition.verification.enable | false | true",
+                "transaction.max.timeout.ms | 900000 | 60000",
+                "group.max.size | 2147483647 | 100",
+                "vendor.allow.on.error | true | false"
+            })
+    void aHardenedValueStaysAndTheApplicationsAdapt(String key, String weak, String hardened) {
+        String[] listeners = {"listeners=SSL://:1,SASL_SSL://:2", "sasl.enabled.mechanisms=OAUTHBEARER"};
+        Map<String, BrokerConfig> lax = broker(listeners);
+        put(lax, Origin.FILE, key + "=" + weak);
+        source.put(1, lax);
+        for (Origin origin : List.of(Origin.FILE, Origin.CLUSTER, Origin.BROKER)) {
+            Map<String, BrokerConfig> strict = broker(listeners);
+            put(strict, origin, key + "=" + hardened);
+            destination.put(1, strict);
+            assertThat(advice())
+                    .singleElement()
+                    .asString()
+                    .startsWith(key + " is " + hardened + " on broker 1, but " + (weak.isEmpty() ? "not set" : weak)
+                            + " on the source; applications need ");
+        }
+    }
+
+    @Test
+    void aSecureDefaultIsNotRelaxedEither() {
+        source.put(1, broker("listeners=SSL://:1", "ssl.enabled.protocols=TLSv1.1,TLSv1.2"));
+        Map<String, BrokerConfig> standard = broker("listeners=SSL://:1");
+        put(standard, Origin.DEFAULT, "ssl.enabled.protocols=TLSv1.2,TLSv1.3");
+        destination.put(1, standard);
+
+        assertThat(compare().differences()).extracting(BrokerDifference::change).containsExactly(Change.APPLICATIONS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PLAINTEXT, none, SASL_SSL, none, APPLICATIONS",
+        "SASL_PLAINTEXT, none, SASL_SSL, none, APPLICATIONS",
+        "SSL, none, SASL_SSL, none, APPLICATIONS",
+        "SASL_SSL, none, SSL, required, APPLICATIONS",
+        "SASL_SSL, none, PLAINTEXT, none, LISTENER",
+        "SSL, required, SASL_SSL, required, LISTENER"
+    })
+    void aListenerIsAddedOnlyIfItIsStrongerThanThePresentOnes(
+            String protocol, String auth, String present, String presentAuth, Change change) {
+        source.put(1, broker("listeners=" + protocol + "://:1", "ssl.client.auth=" + auth));
+        destination.put(1, broker("listeners=" + present + "://:1", "ssl.client.auth=" + presentAuth));
+
+        assertThat(compare().differences())
+                .extracting(BrokerDifference::key, BrokerDifference::change)
+                .containsExactly(tuple("listeners", change));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PLAIN, SCRAM-SHA-512, APPLICATIONS",
+        "SCRAM-SHA-256, SCRAM-SHA-512, APPLICATIONS",
+        "OAUTHBEARER, SCRAM-SHA-512, APPLICATIONS",
+        "SCRAM-SHA-512, GSSAPI, APPLICATIONS",
+        "SCRAM-SHA-512, PLAIN, MECHANISM"
+    })
+    void aMechanismIsAddedOnlyIfItIsStrongerThanThePresentOnes(String mechanism, String present, Change change) {
+        source.put(1, broker("listeners=SASL_SSL://:1", "sasl.enabled.mechanisms=" + mechanism));
+        destination.put(1, broker("listeners=SASL_SSL://:1", "sasl.enabled.mechanisms=" + present));
+
+        assertThat(compare().differences()).extracting(BrokerDifference::change).containsExactly(change);
+    }
+
+    @Test
+    void noAdviceExceedsAMaximumThatTheDestinationKeeps() {
+        used.add(GroupFeature.CONSUMER);
+        features.put("group.version", new FeatureLevel(1, 1));
+        source.put(1, broker("group.consumer.session.timeout.ms=90000", "group.consumer.max.session.timeout.ms=90000"));
+        Map<String, BrokerConfig> limited = broker("group.consumer.max.session.timeout.ms=50000");
+        put(limited, Origin.DEFAULT, "group.consumer.session.timeout.ms=45000");
+        destination.put(1, limited);
+
+        assertThat(advice()).singleElement().asString().startsWith("group.consumer.max.session.timeout.ms is 50000");
+    }
+
+    @Test
+    void twoClustersAreNotToldToSwapTheirValues() {
+        source.put(1, broker("compression.type=lz4"));
+        destination.put(1, broker("compression.type=zstd"));
+
+        assertThat(advice()).singleElement().asString().startsWith("set compression.type=producer ");
+    }
+
+    @Test
+    void noSecurityKeyOrClassNameIsTunable() {
+        assertThat(ComparedKeys.ALL)
+                .filteredOn(key -> key.endpoints() != null
+                        || key.name().matches(".*(ssl|sasl|class|assignors|token|connection|acl|users).*"))
+                .isNotEmpty()
+                .noneMatch(key -> BrokerKeys.isTunable(key.name()));
     }
 
     @Test

@@ -83,8 +83,8 @@ public record InheritedConfig(String key, String there, String here, List<String
     /** Returns the remedy, for operators. */
     public String whatToDo() {
         return "set topic.config." + key + "=" + there
-                + " on the mirror for all of its topics, set the config on these destination topics (the sync"
-                + " keeps it), or change the destination's broker default; to accept the difference, add " + key
+                + " on the mirror for all of its topics, or set the config on these destination topics (the sync"
+                + " keeps it); to accept the difference, add " + key
                 + " to topic.properties.exclude";
     }
 }
