@@ -62,6 +62,7 @@ final class Examples {
             new Example("describe", "Show the health of all mirrors", "describe"),
             new Example("describe", "Show every partition of one topic", "describe west --topics orders"),
             new Example("lag", "Refresh the lag every 10 seconds", "lag west --watch 10s"),
+            new Example("explain", "A code, without a cluster", "explain SOURCE_DIVERGED"),
             new Example("explain", "A topic", "explain orders"),
             new Example("explain", "A partition", "explain orders-3"),
             new Example("explain", "A consumer group", "explain billing"),

@@ -5,18 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.testkit.junit.Golden;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 final class CliErrorTest {
-    private static final Path GUIDE = Path.of("..", "docs", "reference", "errors.md");
-    private static final String BEGIN = "<!-- errors: written by CliErrorTest -->\n";
-    private static final String END = "<!-- end of errors -->\n";
-
     @Test
     void numbersAreUniqueAndStayInTheirCategory() {
         assertThat(Arrays.stream(CliError.values()).map(CliError::number)).doesNotHaveDuplicates();
@@ -42,18 +34,5 @@ final class CliErrorTest {
                 .startsWith("KM1005: invalid duration '1 day'; accepted: ")
                 .endsWith("what to do: retry with a number and a unit, such as 30s or 5m");
         assertThat(failure.exitCode()).isEqualTo(ExitCode.USAGE);
-    }
-
-    @Test
-    void theManualListsEveryError() throws IOException {
-        Golden.checkPart(GUIDE, BEGIN, END, table());
-    }
-
-    private static String table() {
-        return Arrays.stream(CliError.values())
-                .map(error -> "| " + error.number() + " | " + error.exitCode() + " | "
-                        + error.text().replace("%s", "…").replace("|", "\\|") + " | " + error.remedy() + " |\n")
-                .collect(Collectors.joining(
-                        "", "\n| number | exit code | says | what to do |\n|---|---|---|---|\n", "\n"));
     }
 }

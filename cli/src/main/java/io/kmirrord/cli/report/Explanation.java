@@ -70,6 +70,13 @@ public record Explanation(String name, List<MirrorReport> mirrors, List<Finding>
         return new Explanation(name, found, findings);
     }
 
+    /** Returns a copy with a further finding. */
+    public Explanation with(String text) {
+        List<Finding> more = new ArrayList<>(findings);
+        more.add(new Finding(text, ""));
+        return new Explanation(name, mirrors, more);
+    }
+
     private static Finding pattern(String topic, String mirror, RecordValue.Mirror definition) {
         var start = "mirrorctl start " + mirror + " --topics " + Commands.word(topic);
         var excluded = matching(definition.excludes(), topic);

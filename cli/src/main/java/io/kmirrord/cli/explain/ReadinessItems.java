@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.explain;
+
+import io.kmirrord.cli.explain.Code.Fact;
+import io.kmirrord.cli.explain.Code.Kind;
+import io.kmirrord.statemachine.settings.Precaution;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Says of each item of {@code mirrorctl check} when it is open, and what its remedy costs. Pure. */
+final class ReadinessItems {
+    private ReadinessItems() {}
+
+    /** Returns a code for each {@link Precaution}, the most urgent first. */
+    static Stream<Code> all() {
+        return Stream.of(ofTheMirror(), ofApplications(), ofOffsetsAndLimits(), ofTheWayBack())
+                .flatMap(List::stream);
+    }
+
+    private static List<Code> ofTheMirror() {
+        return List.of(
+                item(
+                                Precaution.HEALTH,
+                                "the mirror has findings, such as failed partitions, missing Streams topics or no recovery point",
+                                "follow the advice of `mirrorctl describe MIRROR`")
+                        .with(Fact.MANUAL, "docs/operate/health.md"),
+                item(
+                        Precaution.SOURCE,
+                        "a daemon cannot use the source",
+                        "resolve the problems in the table of `mirrorctl check MIRROR`"),
+                item(
+                        Precaution.REHEARSAL,
+                        "a step of the rehearsal of the failover fails on any daemon",
+                        "follow the advice of `mirrorctl check MIRROR`"),
+                item(
+                                Precaution.PERMISSIONS,
+                                "the daemons, you or the recovery role lack a permission for this direction or the way back",
+                                "run the commands that `mirrorctl check MIRROR` prints under Missing permissions")
+                        .with(Fact.MANUAL, "docs/deploy/security.md"),
+                item(
+                        Precaution.TOPICS,
+                        "a synced group also reads a topic that no mirror of that source has, and that this mirror does not exclude",
+                        "start the topic, or exclude it with `mirrorctl config MIRROR --add-exclude TOPIC`"),
+                item(
+                                Precaution.CONFIGS,
+                                "only some destination brokers apply a topic config that deletes records or breaks clients",
+                                "run the commands that `mirrorctl check MIRROR` prints")
+                        .with(Fact.MANUAL, "docs/operate/topic-configs.md"));
+    }
+
+    private static List<Code> ofApplications() {
+        return List.of(
+                item(
+                                Precaution.TRANSACTIONS,
+                                "a mirror partition has a transactional producer, and consistent.failover is off. An exactly-once application would have wrong state, without any error",
+                                "enable consistent failover")
+                        .with(
+                                Fact.COST,
+                                "the mirror reads two internal topics and needs more disk. The failover is slower and loses more records")
+                        .with(Fact.MANUAL, "docs/protect/consistent-failover.md"),
+                item(
+                                Precaution.ORDER,
+                                "topics are named like those of a schema registry, of Debezium's history or of Connect's offsets, and no order covers them",
+                                "declare an order")
+                        .with(
+                                Fact.COST,
+                                "under load, each stage loses more than the previous one, and one lagging partition holds back all ordered topics")
+                        .with(Fact.MANUAL, "docs/protect/consistent-failover.md"),
+                item(
+                                Precaution.ACLS,
+                                "a principal with an ACL on a mirrored topic lacks that ACL on the destination, or one on its groups or transactional ids. An ACL that you put in acls.exclude is only listed as intended",
+                                "sync the ACLs, unless another tool manages them")
+                        .with(Fact.COST, "the source's administrators can then grant access on the destination")
+                        .with(Fact.MANUAL, "docs/operate/acls.md"),
+                item(
+                        Precaution.USERS,
+                        "a SCRAM user is missing, other than the mirror's own and those in users.exclude",
+                        "create it. Users are not synced, so repeat every change on both clusters"),
+                item(
+                                Precaution.BROKER_SETTINGS,
+                                "a broker config or feature of the destination could reject an application that the source accepts",
+                                "change it on the destination, which usually needs a restart. If that would weaken the destination, adapt the applications, and dismiss that key as broker-settings:KEY")
+                        .with(Fact.MANUAL, "docs/reference/broker-settings.md"));
+    }
+
+    private static List<Code> ofOffsetsAndLimits() {
+        return List.of(
+                item(
+                                Precaution.STATE_LOGS,
+                                "an offset gap is set or suggested, and a topic would get none because it looks like a state log",
+                                "list the real state logs in unmarked.topics. If other topics remain, also set unmarked.state.logs=false")
+                        .with(Fact.MANUAL, "docs/applications/applications.md"),
+                item(
+                                Precaution.OFFSET_GAP,
+                                "a group commits offsets without joining, as Flink does. A group created with --reset-offsets looks the same. Spark leaves no such trace, so the item is otherwise unknown until you set failover.offset.gap, if only to 0",
+                                "leave an offset gap")
+                        .with(Fact.COST, "offsets jump at a failover, which inflates consumer lag figures")
+                        .with(Fact.MANUAL, "docs/protect/offset-gap.md"),
+                item(
+                                Precaution.MARK,
+                                "a member of a synced group has the default client id of a library that delivers the mark as a message",
+                                "list its topics in unmarked.topics")
+                        .with(Fact.COST, "those topics get no offset gap")
+                        .with(Fact.MANUAL, "docs/reference/client-details.md"),
+                item(
+                        Precaution.GROUPS,
+                        "a synced group also has members on the destination. Whenever it has none, the sync advances it to the source's offsets",
+                        "stop it, or list it in groups.exclude, so that its offsets are not synced"),
+                item(
+                                Precaution.MIN_ISR,
+                                "a write with acks=all would wait for fewer replicas than on the source. min.insync.replicas is never synced",
+                                "set topic.config.min.insync.replicas")
+                        .with(Fact.COST, "a partition with fewer in-sync replicas cannot fail over"),
+                item(
+                                Precaution.AUTO_CREATE,
+                                "a destination broker has auto.create.topics.enable=true",
+                                "turn it off in server.properties")
+                        .with(Fact.COST, "the brokers need a restart, and topics must then be created explicitly"),
+                item(
+                        Precaution.QUOTAS,
+                        "a client quota of the source is missing. Another value is accepted",
+                        "create it. Quotas are not synced"),
+                item(
+                                Precaution.CHANGELOGS,
+                                "an offset gap is set or suggested, and the mirror has changelogs of Kafka Streams",
+                                "keep the application's topics in a mirror without a gap")
+                        .with(Fact.MANUAL, "docs/applications/streams.md"));
+    }
+
+    private static List<Code> ofTheWayBack() {
+        return List.of(
+                item(
+                        Precaution.FAILBACK,
+                        "the source has no state topic, or one of its running brokers has no working daemon and bridge",
+                        "install kmirrord on the source too, with a source profile for the destination. The item stays open until `mirrorctl --cluster DESTINATION plan switchover MIRROR --prepare` has created the source's state topic"),
+                item(
+                                Precaution.SWITCHOVER,
+                                "a failback is impossible, the mirror has a prefix, stopped topics or more than 8,000 topics, or the source itself mirrors a topic",
+                                "remove the cause, or plan to promote instead")
+                        .with(Fact.MANUAL, "docs/runbooks/planned-switch.md"),
+                item(
+                                Precaution.DRILL,
+                                "the mirror's history has no end-drill",
+                                "run a drill with your own applications, and note how long it takes")
+                        .with(Fact.COST, "the drill's topics are not replicated meanwhile")
+                        .with(Fact.MANUAL, "docs/runbooks/drill.md"),
+                item(
+                                Precaution.STANDBY,
+                                "topics were failed over to this cluster, and the former source does not mirror them. The item is not part of the report: it exists only to be dismissed",
+                                "fail back. If the source will not return, or a third cluster is the standby now, dismiss the item, which ends the alert KmirrordNoStandby, also for later failovers")
+                        .with(Fact.MANUAL, "docs/runbooks/alerts.md"));
+    }
+
+    private static Code item(Precaution item, String openIf, String remedy) {
+        return new Code(item.word(), Kind.READINESS_ITEM, openIf, remedy).with(Fact.DISMISSIBLE, item.isDismissible());
+    }
+}
