@@ -14,7 +14,7 @@ enum KnownFaults {
             "4.1.0",
             "4.3.1",
             "KAFKA-20979: after a clean shutdown followed by a power loss, this release can delete"
-                    + " segments that retention would keep. Upgrade to 4.4.0 or later; mirrorctl describe lists"
+                    + " segments that retention would keep. Upgrade to 4.3.2 or later; mirrorctl describe lists"
                     + " mirror partitions that lost records this way");
 
     /** A vendor's suffix would sort its build before or after the release that it is based on. */

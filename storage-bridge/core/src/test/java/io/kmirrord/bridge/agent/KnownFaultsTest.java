@@ -14,7 +14,7 @@ final class KnownFaultsTest {
                     .as(release)
                     .singleElement()
                     .asString()
-                    .contains("KAFKA-20979");
+                    .contains("KAFKA-20979", "Upgrade to 4.3.2");
         }
         for (String release : new String[] {"4.0.1", "4.3.2", "4.4.0", "4.10.0", "unknown", ""}) {
             assertThat(KnownFaults.of(release)).as(release).isEmpty();
