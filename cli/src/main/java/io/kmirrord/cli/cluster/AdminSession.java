@@ -19,11 +19,9 @@ public final class AdminSession implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     private final AdminTopics client;
-    private final Duration limit;
 
     private AdminSession(StateTopicConfig config) {
         client = new AdminTopics(config);
-        limit = config.timeout().plusSeconds(5);
     }
 
     /**
@@ -52,7 +50,7 @@ public final class AdminSession implements AutoCloseable {
     }
 
     public Admin admin() {
-        return client.admin();
+        return client.cluster().admin();
     }
 
     /**
@@ -62,7 +60,7 @@ public final class AdminSession implements AutoCloseable {
      * @throws io.kmirrord.cli.io.CliException NOT_AUTHORIZED, UNREACHABLE, OUT_OF_TIME
      */
     public <T> T await(Future<T> response, String what) {
-        return CommandWaits.await(response, limit, what);
+        return client.cluster().await(what, response);
     }
 
     @Override

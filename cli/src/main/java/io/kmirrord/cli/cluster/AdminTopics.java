@@ -3,10 +3,10 @@ package io.kmirrord.cli.cluster;
 
 import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.bridge.truncation.Truncation;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statetopic.StateTopicConfig;
-import io.kmirrord.statetopic.kafka.Problems;
+import io.kmirrord.statetopic.cluster.Cluster;
+import io.kmirrord.statetopic.cluster.Parallel;
+import io.kmirrord.statetopic.cluster.Results;
 import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.statetopic.kafka.Topics;
 import java.time.Duration;
@@ -18,34 +18,34 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
-import org.apache.kafka.clients.admin.DescribeClusterOptions;
-import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
-import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** {@link TopicLookup} over Kafka's Admin client. */
 final class AdminTopics implements TopicLookup {
     private static final int REQUEST_TIMEOUT_MS = 10_000;
 
-    /** Short, because explain must also work while group coordinators are down. */
-    private static final int GROUP_TIMEOUT_MS = 5_000;
+    /** For reads that are optional, or needed while brokers or group coordinators are down. */
+    private static final Duration SHORT = Duration.ofSeconds(5);
 
-    private final Admin admin;
-    private final Duration limit;
+    private static final Duration LOG_DIRS = Duration.ofSeconds(10);
+    private static final Duration OFFSETS = Duration.ofSeconds(15);
+
+    private final Cluster cluster;
     private final Set<String> deniedConfigs = ConcurrentHashMap.newKeySet();
 
     /** @throws io.kmirrord.cli.io.CliException BAD_CLIENT_CONFIG; LOGIN_REFUSED or UNREACHABLE for a token endpoint or KDC */
@@ -58,22 +58,20 @@ final class AdminTopics implements TopicLookup {
         properties.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, timeoutMs);
         properties.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, Math.min(timeoutMs, REQUEST_TIMEOUT_MS));
         try {
-            admin = RoutedClients.admin(properties);
+            cluster = new Cluster(RoutedClients.admin(properties), config.timeout(), ClientErrors::of);
         } catch (KafkaException e) {
             throw ClientErrors.of(e);
         }
-        limit = config.timeout().plusSeconds(5);
     }
 
-    Admin admin() {
-        return admin;
+    Cluster cluster() {
+        return cluster;
     }
 
     @Override
     public Map<String, DestinationTopic> describe(Collection<String> topics) {
         var found = new TreeMap<String, DestinationTopic>();
-        var described = CommandWaits.await(
-                Topics.describeEach(admin, topics, new DescribeTopicsOptions()), limit, "describing topics");
+        Results<String, TopicDescription> described = cluster.topics(topics);
         described.found().forEach((name, topic) -> found.put(name, facts(topic)));
         described.failed().forEach((name, problem) -> {
             if (!(problem instanceof AuthorizationException)) {
@@ -86,66 +84,92 @@ final class AdminTopics implements TopicLookup {
 
     @Override
     public Set<Integer> brokers() {
-        return CommandWaits.await(admin.describeCluster().nodes(), limit, "listing brokers").stream()
-                .map(Node::id)
-                .collect(Collectors.toCollection(TreeSet::new));
+        return cluster.brokers().stream().map(Node::id).collect(Collectors.toCollection(TreeSet::new));
     }
 
     @Override
     public Map<TopicPartition, Long> openTransactions(Collection<TopicPartition> partitions) {
-        return UnstablePartitions.find(admin, partitions);
+        List<Map<TopicPartition, Long>> read = Parallel.all(
+                "reading offsets",
+                cluster.errors(),
+                List.of(() -> ends(partitions, IsolationLevel.READ_COMMITTED), () -> ends(partitions)));
+        Map<TopicPartition, Long> ends = read.getLast();
+        Map<TopicPartition, Long> open = new HashMap<>();
+        read.getFirst().forEach((partition, stable) -> {
+            Long end = ends.get(partition);
+            if (end != null) {
+                open.put(partition, stable < end ? stable : -1);
+            }
+        });
+        return open;
     }
 
     @Override
     public Optional<Set<TopicPartition>> committedPartitions(String group) {
-        ListConsumerGroupOffsetsOptions options = new ListConsumerGroupOffsetsOptions().timeoutMs(GROUP_TIMEOUT_MS);
-        try {
-            return Optional.of(
-                    admin
-                            .listConsumerGroupOffsets(group, options)
-                            .partitionsToOffsetAndMetadata()
-                            .get()
-                            .entrySet()
-                            .stream()
-                            .filter(entry -> entry.getValue() != null)
-                            .map(Map.Entry::getKey)
-                            .collect(Collectors.toSet()));
-        } catch (ExecutionException e) {
-            return e.getCause() instanceof GroupIdNotFoundException ? Optional.of(Set.of()) : Optional.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CliException(ExitCode.INTERNAL, "interrupted while reading the offsets of group " + group, e);
+        Cluster impatient = cluster.within(SHORT);
+        Results<String, Map<TopicPartition, OffsetAndMetadata>> read = impatient.each(
+                "reading the offsets of group " + group,
+                Map.of(
+                        group,
+                        cluster.admin()
+                                .listConsumerGroupOffsets(group, impatient.timed(new ListConsumerGroupOffsetsOptions()))
+                                .partitionsToOffsetAndMetadata()));
+        if (read.failed().get(group) instanceof GroupIdNotFoundException) {
+            return Optional.of(Set.of());
         }
+        return Optional.ofNullable(read.found().get(group))
+                .map(offsets -> offsets.entrySet().stream()
+                        .filter(entry -> entry.getValue() != null)
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet()));
     }
 
     @Override
     public Optional<Set<String>> liveGroups(Set<String> topics) {
-        return LiveGroups.of(admin, topics);
+        return LiveGroups.of(cluster.within(SHORT), topics);
     }
 
     @Override
     public boolean listsEveryGroup() {
-        return LiveGroups.areAllListed(admin);
+        return LiveGroups.areAllListed(cluster.within(SHORT));
     }
 
     @Override
     public Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
-        return UnstablePartitions.ends(admin, partitions);
+        return ends(partitions, IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    private Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions, IsolationLevel isolation) {
+        Map<TopicPartition, Long> ends = cluster.within(SHORT).offsets(partitions, _ -> OffsetSpec.latest(), isolation);
+        ends.values().removeIf(end -> end < 0);
+        return ends;
     }
 
     @Override
     public Map<TopicPartition, Long> starts(Collection<TopicPartition> partitions) {
-        return LogOffsets.list(admin, partitions, partition -> OffsetSpec.earliest());
+        return lookUp(partitions, _ -> OffsetSpec.earliest());
     }
 
     @Override
     public Map<TopicPartition, Long> sizes(Map<TopicPartition, Integer> brokers) {
-        return LogSizes.read(admin, brokers);
+        List<Integer> ids =
+                brokers.values().stream().filter(id -> id >= 0).distinct().toList();
+        Map<TopicPartition, Long> sizes = new HashMap<>();
+        cluster.within(LOG_DIRS).logDirs(ids).found().forEach((broker, dirs) -> {
+            for (LogDirDescription dir : dirs.values()) {
+                dir.replicaInfos().forEach((partition, replica) -> {
+                    if (!replica.isFuture() && broker.equals(brokers.get(partition))) {
+                        sizes.put(partition, replica.size());
+                    }
+                });
+            }
+        });
+        return sizes;
     }
 
     @Override
     public Map<TopicPartition, Long> uploadedEnds(Collection<TopicPartition> partitions) {
-        Map<TopicPartition, Long> ends = LogOffsets.list(admin, partitions, partition -> OffsetSpec.latestTiered());
+        Map<TopicPartition, Long> ends = lookUp(partitions, _ -> OffsetSpec.latestTiered());
         ends.values().removeIf(last -> last < 0);
         ends.replaceAll((partition, last) -> last + 1);
         return ends;
@@ -153,12 +177,29 @@ final class AdminTopics implements TopicLookup {
 
     @Override
     public Map<TopicPartition, LogOffsets> offsets(Map<TopicPartition, Long> sinceMs) {
-        return LogOffsets.read(admin, sinceMs);
+        // The end is read first, so that the search by time covers every record below it.
+        Map<TopicPartition, Long> ends = lookUp(sinceMs.keySet(), _ -> OffsetSpec.latest());
+        Map<TopicPartition, Long> starts = starts(sinceMs.keySet());
+        Map<TopicPartition, LogOffsets> found = new HashMap<>();
+        lookUp(sinceMs.keySet(), partition -> OffsetSpec.forTimestamp(sinceMs.getOrDefault(partition, 0L)))
+                .forEach((partition, first) -> {
+                    Long start = starts.get(partition);
+                    Long end = ends.get(partition);
+                    if (start != null && end != null) {
+                        found.put(partition, new LogOffsets(start, end, first));
+                    }
+                });
+        return found;
+    }
+
+    private Map<TopicPartition, Long> lookUp(
+            Collection<TopicPartition> partitions, Function<TopicPartition, OffsetSpec> spec) {
+        return cluster.within(OFFSETS).offsets(partitions, spec, IsolationLevel.READ_UNCOMMITTED);
     }
 
     @Override
     public String clusterId() {
-        return CommandWaits.await(admin.describeCluster().clusterId(), limit, "reading the cluster id");
+        return cluster.id();
     }
 
     @Override
@@ -173,12 +214,12 @@ final class AdminTopics implements TopicLookup {
 
     @Override
     public Map<String, Map<String, String>> configs(Collection<String> topics) {
-        return TopicConfigs.read(admin, topics, deniedConfigs);
+        return TopicConfigs.read(cluster.within(SHORT), topics, deniedConfigs);
     }
 
     @Override
     public Map<String, Map<String, String>> ownConfigs(Collection<String> topics) {
-        return TopicConfigs.own(admin, topics, deniedConfigs);
+        return TopicConfigs.own(cluster.within(SHORT), topics, deniedConfigs);
     }
 
     private static DestinationTopic facts(TopicDescription topic) {
@@ -199,27 +240,16 @@ final class AdminTopics implements TopicLookup {
 
     @Override
     public void close() {
-        admin.close(Duration.ofSeconds(1));
+        cluster.admin().close(Duration.ofSeconds(1));
     }
 
     @Override
     public Map<Truncation, Obstacle> obstacles(List<Truncation> truncations) {
-        return TruncationObstacles.read(admin, truncations);
+        return TruncationObstacles.read(cluster, truncations);
     }
 
     @Override
     public Set<Integer> fencedBrokers() {
-        CompletableFuture<Collection<Node>> all = admin.describeCluster(
-                        new DescribeClusterOptions().includeFencedBrokers(true))
-                .nodes()
-                .toCompletionStage()
-                .toCompletableFuture()
-                .exceptionallyCompose(failure -> Problems.unwrap(failure) instanceof UnsupportedVersionException
-                        ? CompletableFuture.completedFuture(List.of())
-                        : CompletableFuture.failedFuture(failure));
-        return CommandWaits.await(all, limit, "listing brokers").stream()
-                .filter(Node::isFenced)
-                .map(Node::id)
-                .collect(Collectors.toSet());
+        return cluster.fencedBrokers().stream().map(Node::id).collect(Collectors.toSet());
     }
 }

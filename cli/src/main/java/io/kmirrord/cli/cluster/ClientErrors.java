@@ -3,8 +3,10 @@ package io.kmirrord.cli.cluster;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.kafka.ClientException;
+import java.util.concurrent.TimeoutException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.AuthenticationException;
@@ -14,6 +16,15 @@ import org.jspecify.annotations.Nullable;
 /** Converts errors of Kafka's clients to errors of commands. Pure. */
 final class ClientErrors {
     private ClientErrors() {}
+
+    /** See {@link io.kmirrord.statetopic.cluster.Cluster.ErrorMapping}. */
+    static RuntimeException of(String what, Throwable cause) {
+        return switch (cause) {
+            case InterruptedException _ -> new CliException(ExitCode.INTERNAL, "interrupted during " + what, cause);
+            case TimeoutException _ -> CliError.OUT_OF_TIME.with(text(cause));
+            default -> of(cause);
+        };
+    }
 
     /** Returns the exception to throw for the cause of a failed call. An unexpected cause is wrapped. */
     static RuntimeException of(Throwable cause) {

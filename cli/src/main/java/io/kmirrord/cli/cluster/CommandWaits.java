@@ -3,7 +3,6 @@ package io.kmirrord.cli.cluster;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.ExitCode;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -28,7 +27,7 @@ final class CommandWaits {
             throw CliError.OUT_OF_TIME.with(what + " took more than " + limit.toSeconds() + " s");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CliException(ExitCode.INTERNAL, "interrupted during " + what, e);
+            throw ClientErrors.of(what, e);
         }
     }
 }

@@ -48,8 +48,8 @@ public interface TopicLookup extends AutoCloseable {
     Optional<Set<TopicPartition>> committedPartitions(String group);
 
     /**
-     * Returns the groups that have members and consume one of the topics, as far as this principal may describe them; an empty
-     * optional if a group coordinator does not respond. Blocks for some seconds at most.
+     * Returns the groups that have members and consume one of the topics. A group or coordinator that cannot be read hides no other
+     * group; the optional is empty only if there is such a group or coordinator, and no consumer was found. Blocks for some seconds at most.
      */
     Optional<Set<String>> liveGroups(Set<String> topics);
 

@@ -4,14 +4,13 @@ package io.kmirrord.cli.cluster;
 import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.bridge.truncation.Truncation;
 import io.kmirrord.bridge.truncation.TruncationQuery;
+import io.kmirrord.statetopic.cluster.Cluster;
+import io.kmirrord.statetopic.cluster.Results;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -20,28 +19,27 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 final class TruncationObstacles {
     private TruncationObstacles() {}
 
-    static Map<Truncation, Obstacle> read(Admin admin, List<Truncation> truncations) {
-        Map<Truncation, CompletableFuture<Obstacle>> sent = new HashMap<>();
-        for (int from = 0; from < truncations.size(); from += TruncationQuery.MAX_PER_REQUEST) {
-            List<Truncation> part =
-                    truncations.subList(from, Math.min(truncations.size(), from + TruncationQuery.MAX_PER_REQUEST));
-            Map<ConfigResource, KafkaFuture<Config>> results = admin.describeConfigs(
-                            part.stream().map(TruncationObstacles::resource).toList())
-                    .values();
-            for (Truncation one : part) {
-                sent.put(
-                        one,
-                        Objects.requireNonNull(results.get(resource(one)))
-                                .toCompletionStage()
-                                .thenApply(config -> Obstacle.parse(
-                                        config.get(TruncationQuery.RESULT).value()))
-                                .exceptionally(TruncationObstacles::unknown)
-                                .toCompletableFuture());
-            }
-        }
+    static Map<Truncation, Obstacle> read(Cluster cluster, List<Truncation> truncations) {
+        Results<ConfigResource, Config> results = cluster.configs(
+                truncations.stream().map(TruncationObstacles::resource).toList(), TruncationQuery.MAX_PER_REQUEST);
         Map<Truncation, Obstacle> found = new HashMap<>();
-        sent.forEach((truncation, result) -> found.put(truncation, result.join()));
+        for (Truncation one : truncations) {
+            Config config = results.found().get(resource(one));
+            found.put(
+                    one,
+                    config == null
+                            ? unknown(Objects.requireNonNull(results.failed().get(resource(one))))
+                            : parse(config));
+        }
         return found;
+    }
+
+    private static Obstacle parse(Config config) {
+        try {
+            return Obstacle.parse(config.get(TruncationQuery.RESULT).value());
+        } catch (RuntimeException e) {
+            return unknown(e);
+        }
     }
 
     private static ConfigResource resource(Truncation truncation) {

@@ -5,13 +5,16 @@ import io.kmirrord.daemon.consistent.journal.CleanerLimits;
 import io.kmirrord.daemon.consistent.journal.Journal;
 import io.kmirrord.daemon.consistent.journal.LogScanner;
 import io.kmirrord.daemon.consistent.journal.Scope;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.configs.AdminConfigs;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.ConfigRefusal;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.statemachine.settings.StreamsTopics;
-import io.kmirrord.statetopic.kafka.Answers;
+import io.kmirrord.statetopic.cluster.Cluster;
+import io.kmirrord.statetopic.cluster.Results;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.LogDirDescription;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.TopicConfig;
@@ -28,6 +30,8 @@ import org.apache.kafka.common.config.TopicConfig;
 record Disk(Journal journal, CleanerLimits limits, Admin admin) implements Window.Store {
     /** The free share of a log directory below which an old recovery point is discarded. The bridge's default floor is half of it. */
     static final double LEAST_FREE = 0.1;
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     @Override
     public void trim(long journalOffset) {
@@ -41,16 +45,26 @@ record Disk(Journal journal, CleanerLimits limits, Admin admin) implements Windo
 
     @Override
     public double freeShare(Set<String> topics) {
-        Set<Integer> brokers =
-                response(admin.describeCluster().nodes()).stream().map(Node::id).collect(Collectors.toSet());
-        List<LogDirDescription> scarce = response(admin.describeLogDirs(brokers).allDescriptions()).values().stream()
+        Cluster cluster = new Cluster(admin, TIMEOUT, Calls::failure);
+        return freeShare(cluster, cluster.brokers().stream().map(Node::id).toList(), topics);
+    }
+
+    /** A broker that does not respond must not hide the full disk of another. */
+    static double freeShare(Cluster cluster, List<Integer> brokers, Set<String> topics) {
+        Results<Integer, Map<String, LogDirDescription>> described = cluster.logDirs(brokers);
+        if (described.found().isEmpty() && !described.failed().isEmpty()) {
+            throw Calls.failure(
+                    "describing the destination's log directories",
+                    described.failed().values().iterator().next());
+        }
+        List<LogDirDescription> scarce = described.found().values().stream()
                 .flatMap(directories -> directories.values().stream())
                 .filter(directory -> freeShare(directory) < 2 * LEAST_FREE)
                 .toList();
         if (scarce.isEmpty()) {
             return 1;
         }
-        Set<String> growing = growing(admin, topics);
+        Set<String> growing = growing(cluster.admin(), topics);
         return scarce.stream()
                 .filter(directory -> directory.replicaInfos().keySet().stream()
                         .anyMatch(partition -> growing.contains(partition.topic())))
@@ -84,9 +98,5 @@ record Disk(Journal journal, CleanerLimits limits, Admin admin) implements Windo
                 && (StreamsTopics.isPurged(topic)
                         || configs.isCompacted()
                         || configs.isTrue(TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG));
-    }
-
-    private static <T> T response(KafkaFuture<T> response) {
-        return LogScanner.response(Journal.DESTINATION, Answers.future(response));
     }
 }

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.shard;
 
+import io.kmirrord.statetopic.cluster.Parallel;
 import io.kmirrord.statetopic.kafka.Problems;
-import io.kmirrord.statetopic.kafka.Threads;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -54,23 +53,20 @@ public final class Calls {
         }
     }
 
+    /** Runs blocking tasks concurrently, as {@link Parallel#all} does. They also end when the lease ends. */
+    public static <T> List<T> all(List<Supplier<T>> tasks) {
+        return Parallel.all("waiting for concurrent calls", Calls::failure, tasks);
+    }
+
     /**
-     * Runs blocking tasks concurrently, each on its own thread, and waits for all of them. They also end when the lease ends.
+     * The daemon's {@link io.kmirrord.statetopic.cluster.Cluster.ErrorMapping}.
      *
-     * @return their results, in order
-     * @throws NoAnswerException if one of them fails
+     * @throws LeaseEnded after an interrupt
      */
-    public static <T> List<T> all(String threadName, List<Supplier<T>> tasks) {
-        List<Thread> threads = new ArrayList<>();
-        List<CompletableFuture<T>> answers = new ArrayList<>();
-        for (Supplier<T> task : tasks) {
-            answers.add(CompletableFuture.supplyAsync(task, run -> threads.add(Threads.start(threadName, run))));
+    public static NoAnswerException failure(String what, Throwable cause) {
+        if (cause instanceof InterruptedException) {
+            throw new LeaseEnded();
         }
-        try {
-            return answers.stream().map(answer -> await(() -> answer)).toList();
-        } catch (LeaseEnded e) {
-            threads.forEach(Thread::interrupt);
-            throw e;
-        }
+        return new NoAnswerException(what + " failed: " + Problems.text(cause), cause);
     }
 }

@@ -181,7 +181,7 @@ final class PartitionCheck implements PartitionRun.Host {
 
     /** Ends only when the time has elapsed, or by the interrupt that ends the thread. */
     private static void pauseNanos(long nanos) throws InterruptedException {
-        boolean unused = new Semaphore(0).tryAcquire(nanos, TimeUnit.NANOSECONDS);
+        var _ = new Semaphore(0).tryAcquire(nanos, TimeUnit.NANOSECONDS);
     }
 
     @Override

@@ -4,18 +4,20 @@ package io.kmirrord.statetopic.kafka;
 import io.kmirrord.statemachine.brokers.BrokerConfig;
 import io.kmirrord.statemachine.brokers.FeatureLevel;
 import io.kmirrord.statemachine.brokers.GroupFeature;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -37,11 +39,8 @@ public record AdminBrokers(Supplier<CompletableFuture<Admin>> admin) implements 
     @Override
     public CompletableFuture<Map<Integer, Map<String, BrokerConfig>>> configs() {
         return admin.get()
-                .thenCompose(client -> Answers.future(client.describeCluster().nodes())
-                        .thenCompose(nodes -> describe(
-                                client,
-                                ConfigResource.Type.BROKER,
-                                nodes.stream().map(Node::idString))))
+                .thenCompose(client ->
+                        Answers.future(client.describeCluster().nodes()).thenCompose(nodes -> describe(client, nodes)))
                 .thenApply(described -> {
                     Map<Integer, Map<String, BrokerConfig>> brokers = new TreeMap<>();
                     described.forEach((broker, config) -> brokers.put(
@@ -109,24 +108,29 @@ public record AdminBrokers(Supplier<CompletableFuture<Admin>> admin) implements 
     }
 
     private static CompletableFuture<Set<String>> withDeadLetterQueue(Admin client, Set<String> groups) {
-        return describe(client, ConfigResource.Type.GROUP, groups.stream())
-                .thenApply(described -> described.entrySet().stream()
-                        .filter(group -> Optional.ofNullable(group.getValue().get(DEAD_LETTER_TOPIC))
+        Set<String> found = ConcurrentHashMap.newKeySet();
+        List<CompletableFuture<?>> responses = new ArrayList<>();
+        client.describeConfigs(groups.stream()
+                        .map(group -> new ConfigResource(ConfigResource.Type.GROUP, group))
+                        .toList())
+                .values()
+                .forEach((group, response) -> responses.add(Answers.future(response)
+                        .thenAccept(config -> Optional.ofNullable(config.get(DEAD_LETTER_TOPIC))
                                 .map(ConfigEntry::value)
                                 .filter(topic -> !topic.isBlank())
-                                .isPresent())
-                        .map(group -> group.getKey().name())
-                        .collect(Collectors.toSet()))
-                // Without this permission no group config is synced, which the group sync reports.
-                .exceptionallyCompose(problem -> problem.getCause() instanceof AuthorizationException
-                        ? CompletableFuture.completedFuture(Set.of())
-                        : CompletableFuture.failedFuture(problem));
+                                .ifPresent(_ -> found.add(group.name())))
+                        // Without this permission the group's configs are not synced, which the group sync reports.
+                        .exceptionallyCompose(problem -> problem.getCause() instanceof AuthorizationException
+                                ? CompletableFuture.completedFuture(null)
+                                : CompletableFuture.failedFuture(problem))));
+        return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
+                .thenApply(_ -> found);
     }
 
-    private static CompletableFuture<Map<ConfigResource, Config>> describe(
-            Admin client, ConfigResource.Type type, Stream<String> names) {
-        return Answers.future(client.describeConfigs(
-                        names.map(name -> new ConfigResource(type, name)).toList())
+    private static CompletableFuture<Map<ConfigResource, Config>> describe(Admin client, Collection<Node> brokers) {
+        return Answers.future(client.describeConfigs(brokers.stream()
+                        .map(broker -> new ConfigResource(ConfigResource.Type.BROKER, broker.idString()))
+                        .toList())
                 .all());
     }
 }

@@ -78,7 +78,7 @@ final class WriteQueue {
                 && pending.size() < maxWrites
                 && System.nanoTime() - deadlineNanos < 0) {
             before = pending.size();
-            long unused = changed.awaitNanos(GATHER_NANOS);
+            var _ = changed.awaitNanos(GATHER_NANOS);
         }
     }
 

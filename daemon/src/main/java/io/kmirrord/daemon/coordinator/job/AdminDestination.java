@@ -137,15 +137,18 @@ public record AdminDestination(
 
     @Override
     public CompletableFuture<Map<TopicPartition, LogFigures>> figures(Map<TopicPartition, Integer> leaders) {
-        CompletableFuture<Map<Integer, Map<String, LogDirDescription>>> dirs = Answers.future(
-                        admin.describeLogDirs(Set.copyOf(leaders.values())).allDescriptions())
-                // Only shown to operators.
-                .exceptionally(problem -> Map.of());
+        Map<Integer, Map<String, LogDirDescription>> dirs = new ConcurrentHashMap<>();
+        // Sizes are only shown to operators, so a broker that does not respond leaves its own unknown.
+        CompletableFuture<Void> sizes = CompletableFuture.allOf(
+                admin.describeLogDirs(Set.copyOf(leaders.values())).descriptions().entrySet().stream()
+                        .map(broker -> Answers.future(broker.getValue())
+                                .handle((found, _) -> found == null ? null : dirs.put(broker.getKey(), found)))
+                        .toArray(CompletableFuture[]::new));
         CompletableFuture<Map<TopicPartition, ListOffsetsResultInfo>> newest =
                 offsets(leaders.keySet(), OffsetSpec.maxTimestamp());
         CompletableFuture<Map<TopicPartition, ListOffsetsResultInfo>> starts =
                 offsets(leaders.keySet(), OffsetSpec.earliest());
-        return CompletableFuture.allOf(starts, newest, dirs).thenApply(all -> {
+        return CompletableFuture.allOf(starts, newest, sizes).thenApply(all -> {
             Map<TopicPartition, LogFigures> figures = new HashMap<>();
             starts.join().forEach((partition, start) -> {
                 ListOffsetsResultInfo time = newest.join().get(partition);
@@ -155,7 +158,7 @@ public record AdminDestination(
                                 start.offset(),
                                 time == null ? -1 : time.timestamp(),
                                 time == null ? -1 : time.offset(),
-                                size(dirs.join().getOrDefault(leaders.get(partition), Map.of()), partition)));
+                                size(dirs.getOrDefault(leaders.get(partition), Map.of()), partition)));
             });
             return figures;
         });

@@ -95,12 +95,10 @@ public final class ReadinessJob {
         Reads reads = new Reads(calls, facts, limit);
         ConsumerRules consumers = new ConsumerRules(reads);
         Map<Precaution, ReadinessItem> items = new EnumMap<>(Precaution.class);
-        Calls.all(
-                        "kmirrord-readiness",
-                        Precaution.ofCoordinator().stream()
-                                .<Supplier<Map.Entry<Precaution, ReadinessItem>>>map(
-                                        item -> () -> Map.entry(item, guarded(item, reads, consumers)))
-                                .toList())
+        Calls.all(Precaution.ofCoordinator().stream()
+                        .<Supplier<Map.Entry<Precaution, ReadinessItem>>>map(
+                                item -> () -> Map.entry(item, guarded(item, reads, consumers)))
+                        .toList())
                 .forEach(entry -> items.put(entry.getKey(), entry.getValue()));
         if (!facts.equals(evaluated)) {
             pauseNanos = SHORTEST_PAUSE_NANOS;

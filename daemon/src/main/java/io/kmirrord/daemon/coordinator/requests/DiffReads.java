@@ -78,11 +78,9 @@ record DiffReads(
 
     /** Compares the subjects concurrently, and returns the parts in the same order. */
     List<Part> compare(List<Subject> subjects) {
-        return Calls.all(
-                "kmirrord-diff",
-                subjects.stream()
-                        .<Supplier<Part>>map(subject -> () -> compare(subject))
-                        .toList());
+        return Calls.all(subjects.stream()
+                .<Supplier<Part>>map(subject -> () -> compare(subject))
+                .toList());
     }
 
     private Part compare(Subject subject) {

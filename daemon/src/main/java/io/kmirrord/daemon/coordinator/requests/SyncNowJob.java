@@ -54,7 +54,7 @@ public final class SyncNowJob {
     public void sync(Map<String, Rounds> syncs) {
         List<Supplier<Boolean>> rounds = new ArrayList<>();
         syncs.forEach((subject, sync) -> rounds.add(() -> round(subject, sync)));
-        Calls.all("kmirrord-sync-now", rounds);
+        Calls.all(rounds);
         String message = problems.isEmpty()
                 ? "everything was checked"
                 : "not synced: " + String.join("; ", problems.stream().sorted().toList());

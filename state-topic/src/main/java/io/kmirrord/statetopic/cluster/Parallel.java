@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statetopic.cluster;
+
+import io.kmirrord.statetopic.kafka.Problems;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
+
+/** Overlaps blocking calls. Not for CPU-bound work, because virtual threads are not preempted. Stateless. */
+public final class Parallel {
+    private Parallel() {}
+
+    /**
+     * Runs each task on a virtual thread, and returns their results in order. Throws the exception of the first task in that order that
+     * fails. Tasks that are still running after a failure or an interrupt are interrupted.
+     *
+     * @param what a phrase such as {@code reading offsets}, for the error after an interrupt
+     */
+    public static <T> List<T> all(String what, Cluster.ErrorMapping errors, List<Supplier<T>> tasks) {
+        List<FutureTask<T>> running =
+                tasks.stream().map(task -> new FutureTask<T>(task::get)).toList();
+        Thread.Builder threads = Thread.ofVirtual().name(Thread.currentThread().getName() + "-", 0);
+        running.forEach(threads::start);
+        try {
+            List<T> results = new ArrayList<>();
+            for (FutureTask<T> task : running) {
+                results.add(task.get());
+            }
+            return results;
+        } catch (ExecutionException e) {
+            switch (Problems.unwrap(e)) {
+                case RuntimeException thrown -> throw thrown;
+                case Error thrown -> throw thrown;
+                case Throwable checked -> throw errors.of(what, checked);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw errors.of(what, e);
+        } finally {
+            running.forEach(task -> task.cancel(true));
+        }
+    }
+}
