@@ -33,6 +33,13 @@ public record Bridges(Path jar, Path socketDir, Map<String, String> settings) {
         return new Bridges(BridgeJar.find(), SocketDir.create(parent), Map.of());
     }
 
+    /** Returns bridges that let a broker start although it cannot enforce existing fences. */
+    public Bridges withoutRequiredFences() {
+        Map<String, String> all = new LinkedHashMap<>(settings);
+        all.put("fences.required", "false");
+        return new Bridges(jar, socketDir, all);
+    }
+
     public KafkaClusterBuilder installIn(KafkaClusterBuilder cluster) {
         return cluster.agent(jar, this::configFile);
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A broker with {@code fences.required=true} whose bridge does not link, because another version's adapter is forced on it. */
+/** A broker with default settings whose bridge does not link, because another version's adapter is forced on it. */
 @Tag("bridge")
 final class FencesRequiredIT {
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -39,9 +39,7 @@ final class FencesRequiredIT {
                 CLUSTERS, "two", KafkaCluster.builder().brokers(1).dedicatedControllers(1));
         KafkaNode broker = cluster.kafka().brokers().get(0);
         int controller = cluster.kafka().controllers().get(0).id();
-        broker.reconfigure(options -> options.agent(
-                        BridgeJar.find(), plan -> "socket.path=" + cluster.socket(plan.id()) + ",fences.required=true")
-                .jvmOption("-Dkmirrord.bridge.adapter=4.1"));
+        broker.reconfigure(options -> options.jvmOption("-Dkmirrord.bridge.adapter=4.1"));
         broker.restart();
         BridgeCluster.until(
                 "the unlinked broker runs, and sees no fence",

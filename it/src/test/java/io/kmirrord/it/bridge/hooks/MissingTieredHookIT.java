@@ -35,7 +35,7 @@ final class MissingTieredHookIT {
         MirrorTopic tiered = MirrorTopic.create(cluster, "tiered", 1, Map.of("remote.storage.enable", "true"));
         Path patch = RenamedMembers.write(CLUSTERS.dir(), Versions.of("4.3"), "copyLogSegment");
 
-        broker.reconfigure(options -> options.patch(patch)).restart();
+        cluster.bridges().withoutRequiredFences().installIn(broker).reconfigure(options -> options.patch(patch)).restart();
 
         plain.begin();
         plain.append(0, Batches.plain(0, 1, 1, "a"), Batches.plain(1, 1, 1, "b"));
@@ -50,9 +50,7 @@ final class MissingTieredHookIT {
         assertThat(cluster.admin().listTopics().names().get()).doesNotContain("later");
 
         assertThat(broker.stop()).isTrue();
-        broker.reconfigure(options -> options.agent(
-                        BridgeJar.find(), plan -> "socket.path=" + cluster.socket(plan.id()) + ",fences.required=True"))
-                .launch();
+cluster.bridges().installIn(broker).launch();
 
         BridgeCluster.until("the broker exits", () -> !broker.isAlive());
         // Other threads log until the JVM halts, so the reason need not be near the end.

@@ -58,9 +58,9 @@ public final class PropertyReader {
         }
     }
 
-    /** Returns a boolean, parsed case-insensitively; false if it is absent or invalid. */
-    public boolean flag(String key) {
-        String text = properties.getOrDefault(key, "false").strip();
+    /** Returns a boolean, parsed case-insensitively; the default if it is absent, and false if it is invalid. */
+    public boolean flag(String key, boolean byDefault) {
+        String text = properties.getOrDefault(key, Boolean.toString(byDefault)).strip();
         if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
             problem(key + " '" + text + "'; accepted: true or false");
         }

@@ -84,12 +84,13 @@ final class StartGuardTest {
     }
 
     @Test
-    void theSettingIsOffByDefaultAndOnInTheShippedFile() throws IOException {
+    void theSettingIsOnByDefaultAndInTheShippedFile() throws IOException {
         String shipped =
                 Path.of("../../deploy/etc/bridge.properties").toAbsolutePath().toString();
         assertThat(OperationSettings.fencesRequired(AgentSettings.read(shipped)))
                 .isTrue();
-        assertThat(OperationSettings.fencesRequired(Map.of())).isFalse();
+        assertThat(OperationSettings.fencesRequired(Map.of())).isTrue();
+assertThat(OperationSettings.fencesRequired(Map.of("fences.required", "false"))).isFalse();
         assertThatThrownBy(() -> OperationSettings.of(Map.of("fences.required", "yes")))
                 .hasMessageEndingWith("fences.required 'yes'; accepted: true or false");
         assertThat(OperationSettings.fencesRequired(Map.of("fences.required", "True ")))

@@ -65,7 +65,7 @@ public record OperationSettings(
     /** As {@link #of}, but leaves the problems in the reader. */
     public static OperationSettings read(PropertyReader reader) {
         // Validated on a linked node too, so that a typo is found before the setting is needed.
-        boolean unused = reader.flag(FENCES_REQUIRED);
+        boolean unused = reader.flag(FENCES_REQUIRED, true);
         String floor = reader.parsed(DISK_FLOOR_BYTES, "-1", OperationSettings::validFloor);
         boolean percent = floor.endsWith("%");
         return new OperationSettings(
@@ -94,7 +94,7 @@ public record OperationSettings(
      */
     public static boolean fencesRequired(Map<String, String> properties) {
         PropertyReader reader = new PropertyReader(properties);
-        boolean required = reader.flag(FENCES_REQUIRED);
+        boolean required = reader.flag(FENCES_REQUIRED, true);
         reader.throwProblems();
         return required;
     }
