@@ -44,7 +44,7 @@ public record Cuts(int count, long records, long bytes, List<Cut> newest, long s
         if (newest.isEmpty()) {
             return this;
         }
-        Cut last = newest.get(newest.size() - 1);
+        Cut last = newest.getLast();
         return new Cuts(
                 count - 1,
                 records - last.records(),
@@ -55,13 +55,13 @@ public record Cuts(int count, long records, long bytes, List<Cut> newest, long s
 
     /** Returns the same for a generation that is stopped before it has replicated. Salvaged records may still be in its log. */
     Cuts stoppedAt(long end) {
-        Cuts made = !newest.isEmpty() && newest.get(newest.size() - 1).end() == end ? withoutLast() : this;
+        Cuts made = !newest.isEmpty() && newest.getLast().end() == end ? withoutLast() : this;
         return new Cuts(made.count, made.records, made.bytes, made.newest, Math.max(0, end));
     }
 
     /** Returns the truncation of a consistent failover, which is the last of its generation; null if there is none. */
     public @Nullable Cut rewind() {
-        Cut last = newest.isEmpty() ? null : newest.get(newest.size() - 1);
+        Cut last = newest.isEmpty() ? null : newest.getLast();
         return last != null && last.reason() == SalvageReason.REWIND ? last : null;
     }
 
@@ -82,8 +82,8 @@ public record Cuts(int count, long records, long bytes, List<Cut> newest, long s
         }
         List<Cut> all = new ArrayList<>(newest);
         Cuts before = this;
-        if (again && !all.isEmpty() && cut.end() > all.get(all.size() - 1).from()) {
-            Cut replaced = all.remove(all.size() - 1);
+        if (again && !all.isEmpty() && cut.end() > all.getLast().from()) {
+            Cut replaced = all.removeLast();
             before = new Cuts(count - 1, records - replaced.records(), bytes - replaced.bytes(), all);
         }
         all.add(cut);

@@ -25,20 +25,6 @@ public interface Terminal {
     }
 
     private static Optional<Console> console() {
-        // From Java 22 on, a console exists even without a terminal, unless this provider is selected.
-        System.setProperty("jdk.console", "java.base");
-        return Optional.ofNullable(System.console()).filter(Terminal::isInteractive);
-    }
-
-    /** The property above has no effect if the JVM has already created its console, so Java 22 and later are queried directly. */
-    private static boolean isInteractive(Console console) {
-        if (Runtime.version().feature() < 22) {
-            return true;
-        }
-        try {
-            return (Boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Cannot call Console.isTerminal on Java " + Runtime.version(), e);
-        }
+        return Optional.ofNullable(System.console()).filter(Console::isTerminal);
     }
 }

@@ -43,7 +43,7 @@ final class MeasuredTail {
             return new Extent(
                     from,
                     log.logEndOffset(),
-                    epochs.isEmpty() ? -1 : epochs.get(epochs.size() - 1).epoch(),
+                    epochs.isEmpty() ? -1 : epochs.getLast().epoch(),
                     log.cleanerCheckpoint());
         }
     }

@@ -269,7 +269,7 @@ final class Salvage {
     /** Returns the offset after the last batch of a response. A response without progress must not be mistaken for the end of the log. */
     private static long nextOffset(
             MirrorPartition partition, Response.Records records, List<BatchHeader> headers, long from) {
-        long next = headers.isEmpty() ? from : headers.get(headers.size() - 1).nextOffset();
+        long next = headers.isEmpty() ? from : headers.getLast().nextOffset();
         if (next <= from && from < records.logEndOffset()) {
             throw new CompletionException(new EffectFailure(
                     FailureCode.SALVAGE_FAILED,

@@ -121,7 +121,7 @@ final class FetchedEvents {
         for (BatchHeader header : headers) {
             highestEpoch = Math.max(highestEpoch, header.leaderEpoch());
         }
-        BatchHeader last = headers.get(headers.size() - 1);
+        BatchHeader last = headers.getLast();
         return new BatchRange(
                 headers.get(0).baseOffset(),
                 headers.get(0).lastOffset(),

@@ -93,7 +93,7 @@ public record Progress(
     Progress appending(BatchRange batches) {
         List<Chunk> chunks = new ArrayList<>(ahead);
         if (chunks.size() >= MAX_CHUNKS) {
-            Chunk last = chunks.remove(chunks.size() - 1);
+            Chunk last = chunks.removeLast();
             chunks.add(new Chunk(batches.nextOffset(), last.bytes() + batches.bytes()));
         } else {
             chunks.add(new Chunk(batches.nextOffset(), batches.bytes()));

@@ -47,7 +47,7 @@ final class ReadAhead implements AutoCloseable {
         private long end() {
             return answer == null
                     ? expectedEnd
-                    : batches.get(batches.size() - 1).nextOffset();
+                    : batches.getLast().nextOffset();
         }
 
         /** The response contains all batches from this offset to its end. */
@@ -72,7 +72,7 @@ final class ReadAhead implements AutoCloseable {
     ReadAhead(FetchedPartition answer) {
         begin = answer.position();
         List<BatchHeader> batches = RecordBatches.headers(answer.records());
-        position = batches.get(batches.size() - 1).nextOffset();
+        position = batches.getLast().nextOffset();
         learn(answer, batches);
     }
 
@@ -104,7 +104,7 @@ final class ReadAhead implements AutoCloseable {
         sourceEnd = Math.max(sourceEnd, answer.highWatermark());
         sourceStart = Math.max(sourceStart, answer.logStartOffset());
         long offsets =
-                batches.get(batches.size() - 1).nextOffset() - batches.get(0).baseOffset();
+                batches.getLast().nextOffset() - batches.get(0).baseOffset();
         double bytes = answer.records().readableBytes();
         bytesPerOffset = bytes / Math.max(1, offsets);
         bytesPerBatch = bytes / batches.size();

@@ -179,7 +179,7 @@ final class Links implements AutoCloseable {
                 return failure.withMessage(text);
             }
         }
-        return new NoBrokerException(text, failures.isEmpty() ? null : failures.get(failures.size() - 1));
+        return new NoBrokerException(text, failures.isEmpty() ? null : failures.getLast());
     }
 
     @Override

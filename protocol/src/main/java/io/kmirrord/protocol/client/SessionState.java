@@ -163,7 +163,7 @@ final class SessionState {
             if (version >= LAST_FETCHED_EPOCH_SINCE) {
                 wire.setLastFetchedEpoch(position.lastFetchedEpoch());
             }
-            topics.get(topics.size() - 1).partitions().add(wire);
+            topics.getLast().partitions().add(wire);
         }
         return topics;
     }

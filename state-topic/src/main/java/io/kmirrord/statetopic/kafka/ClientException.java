@@ -153,7 +153,7 @@ public final class ClientException extends KafkaException {
     /** Returns the class and the first line of the root cause, which can be the last cause of a printed stack trace. */
     private static String root(Throwable error) {
         List<Throwable> causes = causes(error);
-        List<String> lines = causes.get(causes.size() - 1).toString().lines().toList();
+        List<String> lines = causes.getLast().toString().lines().toList();
         return lines.stream()
                 .filter(line -> line.startsWith(CAUSED_BY))
                 .map(line -> line.substring(CAUSED_BY.length()))

@@ -53,7 +53,7 @@ public final class SnapshotRecords {
                 digest = mix(digest, 2L * id.partition() + (report.sourceEnd() < 0 ? 0 : 1));
             }
             PartitionId first = sorted.get(0).partition();
-            UUID last = sorted.get(sorted.size() - 1).partition().topicId();
+            UUID last = sorted.getLast().partition().topicId();
             return new Contents(nodeId, first.topicId(), last, digest, first.mirror());
         }
 

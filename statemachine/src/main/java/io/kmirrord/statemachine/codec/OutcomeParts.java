@@ -41,10 +41,10 @@ public final class OutcomeParts {
     public static List<RecordValue.Outcome> split(List<String> lines, int nodeId, long atMs) {
         List<StringBuilder> texts = new ArrayList<>();
         for (String line : lines) {
-            if (texts.isEmpty() || texts.get(texts.size() - 1).length() + line.length() > PART_CHARS) {
+            if (texts.isEmpty() || texts.getLast().length() + line.length() > PART_CHARS) {
                 texts.add(new StringBuilder());
             }
-            texts.get(texts.size() - 1).append(line).append('\n');
+            texts.getLast().append(line).append('\n');
         }
         return texts.stream()
                 .map(text -> new RecordValue.Outcome(true, "", nodeId, atMs, Map.of(LINES, text.toString())))

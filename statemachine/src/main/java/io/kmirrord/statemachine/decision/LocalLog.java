@@ -47,7 +47,7 @@ public record LocalLog(
 
     /** Returns the newest epoch, -1 if there is none. */
     public int lastEpoch() {
-        return epochs.isEmpty() ? -1 : epochs.get(epochs.size() - 1).epoch();
+        return epochs.isEmpty() ? -1 : epochs.getLast().epoch();
     }
 
     /** Returns the epoch of the record before an offset, -1 if there is none. */

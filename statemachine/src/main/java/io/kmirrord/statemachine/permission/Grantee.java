@@ -31,7 +31,7 @@ public record Grantee(String name, boolean certain, String servers) {
 
     /** See the other overload. */
     public String needs(Grants grants) {
-        boolean onCluster = grants.all().get(grants.all().size() - 1).resource().equals(Resource.CLUSTER);
+        boolean onCluster = grants.all().getLast().resource().equals(Resource.CLUSTER);
         return name + " needs " + grants.text() + (onCluster ? " at " : " of the cluster at ") + servers
                 + "; grant that with "
                 + grants.commands(Grant.tool(servers), certain ? Commands.word(name) : PLACEHOLDER);

@@ -46,7 +46,7 @@ public record NameList(List<String> names, int omitted) {
 
     /** Reads {@link #lines}. */
     public static NameList parse(List<String> lines) {
-        Matcher more = MORE.matcher(lines.size() < 2 ? "" : lines.get(lines.size() - 1));
+        Matcher more = MORE.matcher(lines.size() < 2 ? "" : lines.getLast());
         return more.matches()
                 ? new NameList(lines.subList(0, lines.size() - 1), Integer.parseInt(more.group(1)))
                 : new NameList(lines, 0);

@@ -53,8 +53,8 @@ public record PermissionOutcome(List<MissingGrant> missing, List<String> unteste
                         .toList();
                 switch (fields.get(0)) {
                     case GRANT -> missing.add(grant(fields));
-                    case UNTESTED -> untested.add(fields.get(fields.size() - 1));
-                    case SOURCE -> source = fields.get(fields.size() - 1);
+                    case UNTESTED -> untested.add(fields.getLast());
+                    case SOURCE -> source = fields.getLast();
                     default -> throw new IllegalArgumentException(entry);
                 }
             } catch (IllegalArgumentException e) {

@@ -70,8 +70,8 @@ public record EpochCheckpoint(List<Entry> entries) {
                 break;
             }
             long start = baseOffsets[index];
-            if (!present.isEmpty() && present.get(present.size() - 1).startOffset() == start) {
-                present.remove(present.size() - 1);
+            if (!present.isEmpty() && present.getLast().startOffset() == start) {
+                present.removeLast();
             }
             present.add(new Entry(entry.epoch(), start));
         }

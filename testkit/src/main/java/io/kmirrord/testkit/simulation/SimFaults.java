@@ -99,7 +99,7 @@ final class SimFaults {
             log.deleteBefore(cluster.highWatermark);
             return;
         }
-        long last = Objects.requireNonNull(log.batches().get(log.batches().size() - 1)).offset;
+        long last = Objects.requireNonNull(log.batches().getLast()).offset;
         log.deleteBefore(Math.min(Math.min(log.start() + records, last), cluster.highWatermark));
     }
 }

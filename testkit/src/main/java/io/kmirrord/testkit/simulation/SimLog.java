@@ -104,7 +104,7 @@ final class SimLog {
     /** Makes the log that of a lagging replica: it ends after a batch, never inside a gap. */
     void lack(int offsets) {
         if (!truncate(end - offsets).isEmpty()) {
-            end = batches.isEmpty() ? start : batches.get(batches.size() - 1).offset + 1;
+            end = batches.isEmpty() ? start : batches.getLast().offset + 1;
         }
         flush();
     }
@@ -135,7 +135,7 @@ final class SimLog {
         if (batches.isEmpty()) {
             return expired == null ? -1 : expired.epoch();
         }
-        return batches.get(batches.size() - 1).epoch;
+        return batches.getLast().epoch;
     }
 
     List<EpochStart> epochs() {
@@ -160,7 +160,7 @@ final class SimLog {
     /** Responds like Kafka's leader epoch cache. */
     EpochStart endOffsetFor(int epoch) {
         List<EpochStart> epochs = epochs();
-        if (epochs.isEmpty() || epochs.get(epochs.size() - 1).epoch() < epoch) {
+        if (epochs.isEmpty() || epochs.getLast().epoch() < epoch) {
             return new EpochStart(-1, -1);
         }
         EpochStart floor = null;
@@ -178,7 +178,7 @@ final class SimLog {
         return end == other.end
                 && !batches.isEmpty()
                 && !other.batches.isEmpty()
-                && batches.get(batches.size() - 1) == other.batches.get(other.batches.size() - 1);
+                && batches.getLast() == other.batches.getLast();
     }
 
     @Nullable

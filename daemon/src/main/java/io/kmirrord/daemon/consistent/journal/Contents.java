@@ -65,7 +65,7 @@ public final class Contents {
         }
 
         Span last() {
-            return spans.get(spans.size() - 1);
+            return spans.getLast();
         }
     }
 

@@ -229,7 +229,7 @@ public final class Journal {
                 destination,
                 metadata(destination),
                 spans.get(0).offset(),
-                spans.get(spans.size() - 1).endOffset(),
+                spans.getLast().endOffset(),
                 damage -> {},
                 loader::take);
         return loader.rounds();

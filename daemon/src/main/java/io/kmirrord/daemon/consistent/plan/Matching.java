@@ -148,7 +148,7 @@ record Matching(String log, int anchor, IntToLongFunction ends, int replicated, 
                 return Optional.empty();
             } else if (!transactions.isEmpty()) {
                 // The marker belongs to a transaction that was prepared after the last round.
-                Decided newest = transactions.get(transactions.size() - 1);
+                Decided newest = transactions.getLast();
                 if (newest.transaction().ownEpoch()) {
                     return Optional.empty();
                 }

@@ -16,7 +16,7 @@ public record Outline(List<Span> spans, Round newest) {
     }
 
     public Span last() {
-        return spans.get(spans.size() - 1);
+        return spans.getLast();
     }
 
     /** Returns {@link Round.Checkpoint#series}. A recording of release 0.2.0 is a series of its own. */
