@@ -39,7 +39,7 @@ final class PackagesIT {
                 "NOTICE",
                 "README.md",
                 "docs/install.md",
-                "docs/reference/errors.md",
+                "docs/reference/codes.md",
                 "docs/runbooks/alerts.md",
                 "etc/example.properties",
                 "grafana/overview.json",

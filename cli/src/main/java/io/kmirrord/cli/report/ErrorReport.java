@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public record ErrorReport(Body error) {
 
     /**
-     * The error itself; {@code number} as in docs/reference/errors.md and {@code reason} as in reasons.md, null if it has none.
+     * The error itself; {@code number} and {@code reason} as in docs/reference/codes.md, null if it has none.
      *
      * @param cause why a consistent failover was rejected, without names; null for other errors
      * @param recoverySets null unless its coordinator has listed sets
