@@ -34,16 +34,11 @@ final class ClientErrors {
             case ClientException failure -> of(failure);
             case AuthenticationException refused -> LoginProblems.of(refused);
             case AuthorizationException _ -> CliError.NOT_AUTHORIZED.with(text(cause));
-            default -> {
-                if (cause instanceof ConfigException || cause.getCause() instanceof ConfigException) {
-                    yield CliError.BAD_CLIENT_CONFIG.with(
-                            cause instanceof ConfigException ? text(cause) : text(cause.getCause()));
-                }
-                if (cause instanceof KafkaException) {
-                    yield CliError.UNREACHABLE.with(text(cause));
-                }
-                yield new IllegalStateException("unexpected: " + cause, cause);
-            }
+            case ConfigException _ -> CliError.BAD_CLIENT_CONFIG.with(text(cause));
+            case Throwable _
+            when cause.getCause() instanceof ConfigException -> CliError.BAD_CLIENT_CONFIG.with(text(cause.getCause()));
+            case KafkaException _ -> CliError.UNREACHABLE.with(text(cause));
+            default -> new IllegalStateException("unexpected: " + cause, cause);
         };
     }
 

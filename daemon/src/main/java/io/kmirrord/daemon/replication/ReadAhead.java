@@ -45,9 +45,7 @@ final class ReadAhead implements AutoCloseable {
         }
 
         private long end() {
-            return answer == null
-                    ? expectedEnd
-                    : batches.getLast().nextOffset();
+            return answer == null ? expectedEnd : batches.getLast().nextOffset();
         }
 
         /** The response contains all batches from this offset to its end. */
@@ -103,8 +101,7 @@ final class ReadAhead implements AutoCloseable {
     private void learn(FetchedPartition answer, List<BatchHeader> batches) {
         sourceEnd = Math.max(sourceEnd, answer.highWatermark());
         sourceStart = Math.max(sourceStart, answer.logStartOffset());
-        long offsets =
-                batches.getLast().nextOffset() - batches.get(0).baseOffset();
+        long offsets = batches.getLast().nextOffset() - batches.get(0).baseOffset();
         double bytes = answer.records().readableBytes();
         bytesPerOffset = bytes / Math.max(1, offsets);
         bytesPerBatch = bytes / batches.size();

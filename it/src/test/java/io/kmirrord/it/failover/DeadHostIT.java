@@ -65,7 +65,10 @@ class DeadHostIT {
         create(fixture, "orders-3");
         fixture.awaitMirrored(List.of("orders-3"), SOON);
 
-        fixture.bridges().withoutRequiredFences().installIn(dead).reconfigure(options -> options.jvmOption("-Dkmirrord.bridge.adapter=4.1"))
+        fixture.bridges()
+                .withoutRequiredFences()
+                .installIn(dead)
+                .reconfigure(options -> options.jvmOption("-Dkmirrord.bridge.adapter=4.1"))
                 .launch();
         fixture.daemons().beside(dead.id()).start();
         String named = "the daemon on node 3 is inactive: its storage bridge is not linked";

@@ -48,7 +48,7 @@ final class LogReader implements AutoCloseable {
                 .untilAsserted(() -> {
                     for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofSeconds(1))) {
                         TopicPartition partition = new TopicPartition(record.topic(), record.partition());
-                        logs.computeIfAbsent(partition, unused -> new ArrayList<>())
+                        logs.computeIfAbsent(partition, _ -> new ArrayList<>())
                                 .add(new Entry(record.key(), record.value()));
                         reached.put(partition, record.offset());
                     }

@@ -14,7 +14,6 @@ import io.kmirrord.it.fixture.Fences;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
-import io.kmirrord.testkit.mirror.BridgeJar;
 import io.kmirrord.testkit.process.Poll;
 import java.nio.file.Files;
 import java.time.Duration;

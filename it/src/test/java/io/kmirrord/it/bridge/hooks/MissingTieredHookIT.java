@@ -12,7 +12,6 @@ import io.kmirrord.it.tiered.TieredBrokers;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
-import io.kmirrord.testkit.mirror.BridgeJar;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -35,7 +34,11 @@ final class MissingTieredHookIT {
         MirrorTopic tiered = MirrorTopic.create(cluster, "tiered", 1, Map.of("remote.storage.enable", "true"));
         Path patch = RenamedMembers.write(CLUSTERS.dir(), Versions.of("4.3"), "copyLogSegment");
 
-        cluster.bridges().withoutRequiredFences().installIn(broker).reconfigure(options -> options.patch(patch)).restart();
+        cluster.bridges()
+                .withoutRequiredFences()
+                .installIn(broker)
+                .reconfigure(options -> options.patch(patch))
+                .restart();
 
         plain.begin();
         plain.append(0, Batches.plain(0, 1, 1, "a"), Batches.plain(1, 1, 1, "b"));
@@ -50,7 +53,7 @@ final class MissingTieredHookIT {
         assertThat(cluster.admin().listTopics().names().get()).doesNotContain("later");
 
         assertThat(broker.stop()).isTrue();
-cluster.bridges().installIn(broker).launch();
+        cluster.bridges().installIn(broker).launch();
 
         BridgeCluster.until("the broker exits", () -> !broker.isAlive());
         // Other threads log until the JVM halts, so the reason need not be near the end.

@@ -39,7 +39,10 @@ final class UnsupportedBrokerIT {
         UUID id = Fences.create(cluster, "mirrored", 1, 1);
         assertThat(cluster.hello(1).fenceInstalled()).isTrue();
 
-        cluster.bridges().withoutRequiredFences().installIn(cluster.kafka().node(1)).reconfigure(options -> options.jvmOption("-Dkmirrord.bridge.adapter=4.1"));
+        cluster.bridges()
+                .withoutRequiredFences()
+                .installIn(cluster.kafka().node(1))
+                .reconfigure(options -> options.jvmOption("-Dkmirrord.bridge.adapter=4.1"));
         cluster.kafka().node(1).restart();
         BridgeCluster.until(
                 "the new process answers",

@@ -90,7 +90,8 @@ final class StartGuardTest {
         assertThat(OperationSettings.fencesRequired(AgentSettings.read(shipped)))
                 .isTrue();
         assertThat(OperationSettings.fencesRequired(Map.of())).isTrue();
-assertThat(OperationSettings.fencesRequired(Map.of("fences.required", "false"))).isFalse();
+        assertThat(OperationSettings.fencesRequired(Map.of("fences.required", "false")))
+                .isFalse();
         assertThatThrownBy(() -> OperationSettings.of(Map.of("fences.required", "yes")))
                 .hasMessageEndingWith("fences.required 'yes'; accepted: true or false");
         assertThat(OperationSettings.fencesRequired(Map.of("fences.required", "True ")))
