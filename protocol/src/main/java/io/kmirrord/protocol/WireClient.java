@@ -21,7 +21,7 @@ public interface WireClient extends AutoCloseable {
 
     /**
      * Looks up offsets at the leaders, those of open transactions included. Leaders are looked up, and looked up again on stale-leader
-     * errors, until {@link WireConfig#apiTimeout}.
+     * errors, until {@link WireConfig#apiTimeout} or until the future is cancelled. Concurrent lookups share their requests.
      *
      * @return one result for each partition requested, with an error if the lookup failed. An unreachable leader is LEADER_NOT_AVAILABLE
      */

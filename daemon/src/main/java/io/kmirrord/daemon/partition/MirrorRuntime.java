@@ -58,7 +58,8 @@ final class MirrorRuntime implements AutoCloseable {
         StateTopicConfig there = StateTopicConfig.of(connection.profile().kafkaClient())
                 .withStateTopic(named.isEmpty() ? parts.stateConfig().stateTopic() : named)
                 .withProgressTopic(parts.stateConfig().progressTopic());
-        positions = new SourcePositions(there, parts.topic().clusterId());
+        positions =
+                new SourcePositions(connection.client(), there, parts.topic().clusterId());
         admin = connection.admin(name, settings);
         retentions = new SourceRetentions(wanted -> admin.configs().read(wanted), System::nanoTime);
         source = new MirrorSource(
@@ -129,8 +130,9 @@ final class MirrorRuntime implements AutoCloseable {
         return new CopySettings(
                 parts.bridge(),
                 connection.client(),
-                target -> comparisons.lastBatch(MirrorPartition.of(target)),
-                (target, epoch, end) -> comparisons.isCompacted(MirrorPartition.of(target), epoch, end),
+                target -> comparisons.cancellable(logs -> logs.lastBatch(MirrorPartition.of(target))),
+                (target, epoch, end) ->
+                        comparisons.cancellable(logs -> logs.isCompacted(MirrorPartition.of(target), epoch, end)),
                 parts.limits(),
                 parts.fetchOptions(),
                 parts.partitionMaxBytes(),

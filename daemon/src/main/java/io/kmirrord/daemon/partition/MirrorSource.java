@@ -10,13 +10,18 @@ import io.kmirrord.daemon.source.SourceView;
 import io.kmirrord.daemon.source.SourceViews;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
 import io.kmirrord.protocol.BatchHeader;
+import io.kmirrord.protocol.EpochEnd;
+import io.kmirrord.protocol.EpochQuery;
 import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.protocol.FetchResult;
 import io.kmirrord.protocol.FetchedPartition;
+import io.kmirrord.protocol.ListedOffset;
+import io.kmirrord.protocol.OffsetSpec;
 import io.kmirrord.protocol.RecordBatches;
 import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
 import io.kmirrord.protocol.WireException;
+import io.kmirrord.protocol.net.SharedRequests;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.TrailingGap;
 import io.kmirrord.statemachine.decision.Failure;
@@ -34,10 +39,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -52,10 +58,8 @@ final class MirrorSource {
     private final SourcePolicy policy;
     private final SingleFetches fetches;
     private final TrailingGapProbe gaps = new TrailingGapProbe(this);
-    private final SharedRequests<WireClient, SourceView> views = new SharedRequests<>();
-
-    /** The number of callers that wait for each topic's metadata. */
-    private final Map<String, Integer> wanted = new ConcurrentHashMap<>();
+    private final SharedRequests<String, SourceView> views;
+    private final @Nullable Cancellation cancellation;
 
     MirrorSource(WireClient client, SourceAdmin admin, SourcePositions positions, SourcePolicy policy) {
         this.client = client;
@@ -66,6 +70,36 @@ final class MirrorSource {
                 broker -> client.openSession(broker, SingleFetches.OPTIONS),
                 // On the timer's thread: with two cores, the default executor starts a thread for each fetch.
                 CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run));
+        this.views = new SharedRequests<>(topics ->
+                client.metadata(new TopicSelection.Names(Set.copyOf(topics))).thenApply(SourceViews::once));
+        this.cancellation = null;
+    }
+
+    private MirrorSource(MirrorSource shared, Cancellation cancellation) {
+        this.client = shared.client;
+        this.policy = shared.policy;
+        this.admin = shared.admin;
+        this.positions = shared.positions;
+        this.fetches = shared.fetches;
+        this.views = shared.views;
+        this.cancellation = cancellation;
+    }
+
+    /** Returns the same source for one effect or comparison, whose reads of a partition end with its cancellation. */
+    MirrorSource until(Cancellation end) {
+        return new MirrorSource(this, end);
+    }
+
+    private <T> CompletableFuture<T> request(Supplier<CompletableFuture<T>> send) {
+        return cancellation == null ? send.get() : cancellation.untilCancelled(send);
+    }
+
+    CompletableFuture<Map<TopicPartition, ListedOffset>> listOffsets(TopicPartition partition, OffsetSpec which) {
+        return request(() -> client.listOffsets(Map.of(partition, which)));
+    }
+
+    CompletableFuture<Map<TopicPartition, EpochEnd>> endOffsetForEpoch(TopicPartition partition, EpochQuery query) {
+        return request(() -> client.endOffsetsForEpoch(Map.of(partition, query)));
     }
 
     WireClient client() {
@@ -97,7 +131,7 @@ final class MirrorSource {
         if (blocked != null) {
             return CompletableFuture.failedFuture(new EffectFailure(blocked.code(), blocked.detail()));
         }
-        return view(partition.topic()).thenApply(view -> {
+        return request(() -> views.send(partition.topic())).thenApply(view -> {
             SourceTopic topic = view.topics().get(partition.topic());
             if (topic == null) {
                 throw new CompletionException(
@@ -112,17 +146,6 @@ final class MirrorSource {
             }
             return topic;
         });
-    }
-
-    /** Requests the metadata of all topics that callers wait for, which includes this one. */
-    private CompletableFuture<SourceView> view(String topic) {
-        wanted.merge(topic, 1, Integer::sum);
-        return views.send(
-                        client,
-                        () -> client.metadata(new TopicSelection.Names(Set.copyOf(wanted.keySet())))
-                                .thenApply(SourceViews::once))
-                .whenComplete((view, problem) ->
-                        wanted.computeIfPresent(topic, (name, callers) -> callers == 1 ? null : callers - 1));
     }
 
     /** Returns why this host may not mirror a topic from the source; null if it may. */
@@ -171,7 +194,7 @@ final class MirrorSource {
                 atSource.epoch(),
                 -1,
                 ONE_BATCH);
-        return fetches.fetch(atSource.leaderId(), position);
+        return request(() -> fetches.fetch(atSource.leaderId(), position));
     }
 
     private static Optional<BatchHeader> first(FetchResult result, long offset) {
@@ -201,7 +224,7 @@ final class MirrorSource {
 
     /** Reads from the source's state topic how far a mirror on the source has replicated this partition from our cluster. */
     CompletableFuture<SourcePosition> position(MirrorPartition partition) {
-        return positions.of(client, new MirrorPartition(partition.id(), sourceName(partition.topic())));
+        return request(() -> positions.of(new MirrorPartition(partition.id(), sourceName(partition.topic()))));
     }
 
     /** See {@link ReverseMirrors#evidence}. Fails if the source's state topic cannot be read. */
@@ -212,12 +235,12 @@ final class MirrorSource {
 
     /** Returns the chain of mirrors through which the source received each topic. Topics that originate on the source are omitted. */
     CompletableFuture<Map<String, List<Hop>>> upstream(Map<String, UUID> topics) {
-        return positions.upstream(client, sourceNames(topics)).thenApply(this::localNames);
+        return positions.upstream(sourceNames(topics)).thenApply(this::localNames);
     }
 
     /** Reads which of the topics the source has mirrored from this cluster. */
     CompletableFuture<Map<String, FormerMirror>> formerMirrors(Map<String, UUID> topics) {
-        return positions.formerMirrors(client, sourceNames(topics)).thenApply(this::localNames);
+        return positions.formerMirrors(sourceNames(topics)).thenApply(this::localNames);
     }
 
     private Map<String, UUID> sourceNames(Map<String, UUID> topics) {
@@ -233,7 +256,7 @@ final class MirrorSource {
     }
 
     <T> CompletableFuture<Optional<T>> state(BiFunction<StateView, String, T> question) {
-        return positions.read(client, question);
+        return request(() -> positions.read(question));
     }
 
     /** The records in the source's state topic have the source's names, and no client translates them. */

@@ -5,13 +5,15 @@ import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.protocol.FetchResult;
 import io.kmirrord.protocol.FetchSession;
+import io.kmirrord.protocol.net.Futures;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
+import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.IntFunction;
@@ -40,7 +42,7 @@ final class SingleFetches {
 
     private static final class Broker {
         private final Deque<Used> idle = new ArrayDeque<>();
-        private final Queue<Wanted> waiting = new ArrayDeque<>();
+        private final SequencedSet<Wanted> waiting = new LinkedHashSet<>();
         private int sessions;
     }
 
@@ -53,7 +55,7 @@ final class SingleFetches {
         this.open = open;
     }
 
-    /** Returns the response, which the caller must close. */
+    /** Returns the response, which the caller must close. Cancelling it withdraws a fetch that waits for a session. */
     CompletableFuture<FetchResult> fetch(int brokerId, FetchPosition position) {
         Wanted wanted = new Wanted(position, new CompletableFuture<>());
         Broker broker;
@@ -67,11 +69,16 @@ final class SingleFetches {
                 broker.sessions++;
             } else {
                 broker.waiting.add(wanted);
+                Futures.onEnd(wanted.result(), () -> withdraw(broker, wanted));
                 return wanted.result();
             }
         }
         serve(broker, used, wanted);
         return wanted.result();
+    }
+
+    private synchronized void withdraw(Broker broker, Wanted wanted) {
+        broker.waiting.remove(wanted);
     }
 
     private void serve(Broker broker, Used used, Wanted wanted) {
@@ -85,7 +92,9 @@ final class SingleFetches {
                         others.forEach(other -> other.result().completeExceptionally(problem));
                         return;
                     }
-                    wanted.result().complete(result);
+                    if (!wanted.result().complete(result)) {
+                        result.close();
+                    }
                     Used free = new Used(session, List.of(wanted.position().partition()));
                     next(broker, free)
                             .ifPresentOrElse(
@@ -97,8 +106,9 @@ final class SingleFetches {
     private synchronized Optional<Wanted> next(Broker broker, Used free) {
         if (broker.waiting.isEmpty()) {
             broker.idle.push(free);
+            return Optional.empty();
         }
-        return Optional.ofNullable(broker.waiting.poll());
+        return Optional.of(broker.waiting.removeFirst());
     }
 
     private synchronized void closeIfIdle(Broker broker, Used used) {

@@ -12,12 +12,12 @@ import io.kmirrord.protocol.EpochEnd;
 import io.kmirrord.protocol.EpochQuery;
 import io.kmirrord.protocol.ListedOffset;
 import io.kmirrord.protocol.OffsetSpec;
+import io.kmirrord.protocol.net.Futures;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.Event;
 import io.kmirrord.statemachine.Tail;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -38,6 +38,20 @@ final class SourceEffects {
     SourceEffects(BridgeEffects local, Function<String, CompletableFuture<MirrorSource>> sources) {
         this.local = local;
         this.sources = sources;
+    }
+
+    /** Returns effects whose requests to the source end with a cancellation. */
+    SourceEffects until(Cancellation cancellation) {
+        return new SourceEffects(
+                local, mirror -> sources.apply(mirror).thenApply(source -> source.until(cancellation)));
+    }
+
+    /** Runs a read whose requests to the source end when its result is cancelled. */
+    <T> CompletableFuture<T> cancellable(Function<SourceEffects, CompletableFuture<T>> read) {
+        Cancellation cancellation = new Cancellation();
+        CompletableFuture<T> result = read.apply(until(cancellation));
+        Futures.onEnd(result, cancellation::cancel);
+        return result;
     }
 
     /** Fails if this host has no source for the mirror, or may not replicate the topic from it. Sends no request. */
@@ -99,7 +113,7 @@ final class SourceEffects {
 
     private static CompletableFuture<Long> listed(
             MirrorSource source, TopicPartition name, OffsetSpec which, String what) {
-        return source.client().listOffsets(Map.of(name, which)).thenApply(answers -> {
+        return source.listOffsets(name, which).thenApply(answers -> {
             ListedOffset listed = answers.get(name);
             check(listed == null ? Errors.UNKNOWN_SERVER_ERROR : listed.error(), what + " of " + name);
             if (listed != null && !BatchRange.isOffset(listed.offset())) {
@@ -152,7 +166,7 @@ final class SourceEffects {
             MirrorSource source, SourceTopic topic, MirrorPartition partition, Effect.AskSourceEpoch effect) {
         TopicPartition name = name(partition);
         EpochQuery query = new EpochQuery(partition(topic, partition).epoch(), effect.epoch());
-        return source.client().endOffsetsForEpoch(Map.of(name, query)).thenCompose(answers -> {
+        return source.endOffsetForEpoch(name, query).thenCompose(answers -> {
             EpochEnd end = answers.get(name);
             check(end == null ? Errors.UNKNOWN_SERVER_ERROR : end.error(), "end of epoch " + effect.epoch());
             int epoch = end == null ? -1 : end.leaderEpoch();

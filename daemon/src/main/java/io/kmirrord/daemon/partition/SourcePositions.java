@@ -4,6 +4,8 @@ package io.kmirrord.daemon.partition;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
+import io.kmirrord.protocol.net.Futures;
+import io.kmirrord.protocol.net.SharedRequests;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.permission.Permission;
@@ -21,6 +23,7 @@ import io.kmirrord.statetopic.kafka.Problems;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -43,7 +46,7 @@ final class SourcePositions implements AutoCloseable {
 
     private final StateTopicConfig config;
     private final String ownClusterId;
-    private final SharedRequests<WireClient, ClusterMetadata> metadata = new SharedRequests<>();
+    private final SharedRequests<String, ClusterMetadata> metadata;
     private @Nullable CompletableFuture<StateTopic> open;
     /** The id of a topic that was found to be Kafka's own, which need not be opened again. */
     private volatile @Nullable Uuid ofKafka;
@@ -57,14 +60,20 @@ final class SourcePositions implements AutoCloseable {
      * @param config of the source's state topic
      * @param ownClusterId of the destination
      */
-    SourcePositions(StateTopicConfig config, String ownClusterId) {
+    SourcePositions(WireClient client, StateTopicConfig config, String ownClusterId) {
+        this.metadata = new SharedRequests<>(topics -> client.metadata(new TopicSelection.Names(Set.copyOf(topics)))
+                .whenComplete((response, rejected) -> {
+                    if (rejected != null) {
+                        // The reader would otherwise keep reconnecting and authenticating automatically.
+                        disconnect();
+                    }
+                }));
         this.config = config;
         this.ownClusterId = ownClusterId;
     }
 
-    CompletableFuture<SourcePosition> of(WireClient client, MirrorPartition partition) {
+    CompletableFuture<SourcePosition> of(MirrorPartition partition) {
         return ask(
-                client,
                 SourcePosition.Absent::new,
                 view -> ReverseMirrors.judge(view, ownClusterId, partition.topic(), partition.id()),
                 SourcePosition.Unreadable::new);
@@ -75,8 +84,8 @@ final class SourcePositions implements AutoCloseable {
      *
      * @return fails if that cannot be read
      */
-    CompletableFuture<Map<String, List<Hop>>> upstream(WireClient client, Map<String, UUID> topics) {
-        return byTopic(client, view -> Upstream.of(view, ownClusterId, topics));
+    CompletableFuture<Map<String, List<Hop>>> upstream(Map<String, UUID> topics) {
+        return byTopic(view -> Upstream.of(view, ownClusterId, topics));
     }
 
     /**
@@ -84,13 +93,12 @@ final class SourcePositions implements AutoCloseable {
      *
      * @return fails if that cannot be read
      */
-    CompletableFuture<Map<String, FormerMirror>> formerMirrors(WireClient client, Map<String, UUID> topics) {
-        return byTopic(client, view -> FormerMirror.read(view, ownClusterId, topics));
+    CompletableFuture<Map<String, FormerMirror>> formerMirrors(Map<String, UUID> topics) {
+        return byTopic(view -> FormerMirror.read(view, ownClusterId, topics));
     }
 
-    private <T> CompletableFuture<Map<String, T>> byTopic(
-            WireClient client, Function<StateView, Map<String, T>> question) {
-        return read(client, (view, clusterId) -> question.apply(view)).thenApply(found -> found.orElseGet(Map::of));
+    private <T> CompletableFuture<Map<String, T>> byTopic(Function<StateView, Map<String, T>> question) {
+        return read((view, clusterId) -> question.apply(view)).thenApply(found -> found.orElseGet(Map::of));
     }
 
     /**
@@ -99,22 +107,17 @@ final class SourcePositions implements AutoCloseable {
      * @param question is also given the destination's cluster id
      * @return fails if the topic cannot be read
      */
-    <T> CompletableFuture<Optional<T>> read(WireClient client, BiFunction<StateView, String, T> question) {
-        return ask(client, Optional::empty, view -> Optional.of(question.apply(view, ownClusterId)), why -> {
+    <T> CompletableFuture<Optional<T>> read(BiFunction<StateView, String, T> question) {
+        return ask(Optional::empty, view -> Optional.of(question.apply(view, ownClusterId)), why -> {
             throw new CompletionException(new EffectFailure(FailureCode.POSITION_UNREADABLE, why));
         });
     }
 
+    /** Cancelling the result withdraws a question that waits for the source's metadata. */
     private <T> CompletableFuture<T> ask(
-            WireClient client, Supplier<T> absent, Function<StateView, T> question, Function<String, T> unreadable) {
-        CompletableFuture<ClusterMetadata> greeted =
-                metadata.send(client, () -> client.metadata(TopicSelection.names(config.stateTopic())));
-        var _ = greeted.exceptionally(refused -> {
-            // The reader would otherwise keep reconnecting and authenticating automatically.
-            disconnect();
-            return null;
-        });
-        return greeted.thenCompose(answer -> {
+            Supplier<T> absent, Function<StateView, T> question, Function<String, T> unreadable) {
+        CompletableFuture<ClusterMetadata> greeted = metadata.send(config.stateTopic());
+        CompletableFuture<T> result = greeted.thenCompose(answer -> {
             Errors error = error(answer);
             if (error == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
                 return CompletableFuture.completedFuture(absent.get());
@@ -151,6 +154,7 @@ final class SourcePositions implements AutoCloseable {
                         return unreadable.apply(text(String.valueOf(cause.getMessage())));
                     });
         });
+        return Futures.cancelling(greeted, result);
     }
 
     /**

@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
@@ -53,11 +52,11 @@ public final class PrefixedWireClient implements WireClient {
     @Override
     public CompletableFuture<ClusterMetadata> metadata(TopicSelection selection) {
         if (selection instanceof TopicSelection.Names requested) {
-            return translated(
+            return Futures.map(
                     source.metadata(new TopicSelection.Names(topics.source(requested.names()))),
                     response -> local(response, topics.unmapped(requested.names())));
         }
-        return translated(source.metadata(selection), response -> local(response, List.of()));
+        return Futures.map(source.metadata(selection), response -> local(response, List.of()));
     }
 
     private ClusterMetadata local(ClusterMetadata response, List<String> unmapped) {
@@ -85,7 +84,7 @@ public final class PrefixedWireClient implements WireClient {
     @Override
     public CompletableFuture<Map<TopicPartition, ListedOffset>> listOffsets(Map<TopicPartition, OffsetSpec> requested) {
         Set<TopicPartition> keys = new HashSet<>(requested.keySet());
-        return translated(
+        return Futures.map(
                 source.listOffsets(partitions.source(requested)),
                 response -> partitions.local(response, keys, new ListedOffset(UNKNOWN, -1)));
     }
@@ -94,16 +93,9 @@ public final class PrefixedWireClient implements WireClient {
     public CompletableFuture<Map<TopicPartition, EpochEnd>> endOffsetsForEpoch(
             Map<TopicPartition, EpochQuery> requested) {
         Set<TopicPartition> keys = new HashSet<>(requested.keySet());
-        return translated(
+        return Futures.map(
                 source.endOffsetsForEpoch(partitions.source(requested)),
                 response -> partitions.local(response, keys, new EpochEnd(UNKNOWN, -1, -1)));
-    }
-
-    /** Unlike {@code thenApply}, fails with the {@link WireException} itself, as {@link WireClient} promises. */
-    private static <T> CompletableFuture<T> translated(CompletableFuture<T> response, UnaryOperator<T> translation) {
-        CompletableFuture<T> local = new CompletableFuture<>();
-        Futures.pipe(response.thenApply(translation), local);
-        return local;
     }
 
     @Override

@@ -21,6 +21,12 @@ final class BeginRules {
     CopyStep step(Beginning state, CopyEvent.Outcome outcome, RandomGenerator random) {
         Head head = state.head();
         return switch (outcome) {
+            case CopyEvent.TailChecked _,
+                    CopyEvent.TailCompacted _,
+                    CopyEvent.TailUncompared _,
+                    CopyEvent.OffsetsListed _
+            when state.stage() == Stage.OUTDATED ->
+                recovery.beginAgain(head, "the source has responded after an interruption");
             case CopyEvent.Begun begun when state.stage() == Stage.BEGIN -> begun(head, begun, random);
             case CopyEvent.TailChecked tail when state.stage() == Stage.TAIL -> tailChecked(state, tail);
             case CopyEvent.TailCompacted tail
@@ -50,6 +56,15 @@ final class BeginRules {
                     CopyEvent.HighWatermark _,
                     CopyEvent.TimerFired _ -> CopyStep.stay(state);
         };
+    }
+
+    /**
+     * An outage interrupts a partition with every failed fetch of its source broker, so this must start no request. Before the response
+     * to BEGIN, nothing has been read from the source.
+     */
+    static CopyStep interrupted(Beginning state) {
+        return CopyStep.stay(
+                state.stage() == Stage.BEGIN ? state : new Beginning(state.head(), Stage.OUTDATED, state.log()));
     }
 
     private CopyStep begun(Head head, CopyEvent.Begun begun, RandomGenerator random) {

@@ -21,6 +21,7 @@ import java.util.random.RandomGenerator;
  *  WAITING ----- source leader known, DLE above SLE -----------------> BEGINNING
  *  BEGINNING --- begun, tail matches the source ---------------------> COPYING
  *  COPYING ----- connection to the source interrupted ---------------> BEGINNING
+ *  BEGINNING --- the source responds after such an interruption -----> BEGINNING
  *  any --------- diverged, gap, non-retriable error, blocker --------> ENDED, reported
  *  any --------- retriable error, SLE at the DLE, no leader ---------> WAITING
  * </pre>
@@ -50,10 +51,17 @@ public final class CopyMachine {
         }
         return switch (event) {
             case CopyEvent.SourceChanged(SourceStatus status) -> sourceChanged(state, status);
-            case CopyEvent.SourceInterrupted(String reason) ->
-                state instanceof Waiting ? CopyStep.stay(state) : recovery.beginAgain(state.head(), reason);
+            case CopyEvent.SourceInterrupted(String reason) -> interrupted(state, reason);
             case CopyEvent.Outcome late when late.attempt() != state.head().attempt() -> CopyStep.stay(state);
             case CopyEvent.Outcome outcome -> outcome(state, outcome, random);
+        };
+    }
+
+    private CopyStep interrupted(CopyState state, String reason) {
+        return switch (state) {
+            case Waiting _, Ended _ -> CopyStep.stay(state);
+            case Beginning it -> BeginRules.interrupted(it);
+            case Copying _ -> recovery.beginAgain(state.head(), reason);
         };
     }
 

@@ -5,6 +5,7 @@ import io.kmirrord.bridge.wire.MirrorRef;
 import io.kmirrord.bridge.wire.TopicIdPartition;
 import io.kmirrord.daemon.limits.Allowance;
 import io.kmirrord.daemon.replication.CopyState.Copying;
+import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.source.SourceLeader;
 import io.kmirrord.protocol.BatchHeader;
 import io.kmirrord.protocol.FetchedPartition;
@@ -40,6 +41,9 @@ public final class CopyRunner {
     private Uuid sourceId = Uuid.ZERO_UUID;
     private Uuid firstSourceId = Uuid.ZERO_UUID;
     private @Nullable BatchHeader last;
+    /** The only lookup on the source that the partition awaits. */
+    private @Nullable CompletableFuture<?> lookup;
+
     private int appendsInFlight;
     private long appendedBytes;
     private boolean stopping;
@@ -131,6 +135,31 @@ public final class CopyRunner {
 
     long attempt() {
         return state.head().attempt();
+    }
+
+    /** Returns whether the response to its lookup will be discarded. */
+    boolean isOutdated() {
+        return state instanceof CopyState.Beginning beginning && beginning.stage() == CopyState.Stage.OUTDATED;
+    }
+
+    /** Awaits a lookup on the source, which is cancelled when the attempt ends. Its outcome is then not reported. */
+    @SuppressWarnings("ReferenceEquality") // A later lookup is another future.
+    <T> void await(EventQueue queue, CompletableFuture<T> response, EventQueue.Outcome<T> outcome) {
+        cancelLookup();
+        lookup = response;
+        queue.then(response, (value, problem) -> {
+            if (lookup == response) {
+                lookup = null;
+                outcome.take(value, problem);
+            }
+        });
+    }
+
+    private void cancelLookup() {
+        if (lookup != null) {
+            lookup.cancel(false);
+            lookup = null;
+        }
     }
 
     Tombstones tombstones() {
@@ -229,6 +258,9 @@ public final class CopyRunner {
         CopyStep step = machine.step(state, event, random);
         log(step);
         Progress before = progress();
+        if (step.next().head().attempt() != attempt()) {
+            cancelLookup();
+        }
         state = step.next();
         Progress progress = progress();
         if (progress != null) {
@@ -290,6 +322,7 @@ public final class CopyRunner {
     /** Stops accepting events; completes when no append is in flight. */
     CompletableFuture<Void> stop() {
         stopping = true;
+        cancelLookup();
         completeIfStopped();
         return stopped;
     }

@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Settings and services that the partitions of a mirror share.
  *
- * @param tails compares the last batch of a log with the source's; thread-safe
+ * @param tails compares the last batch of a log with the source's, until its result is cancelled; thread-safe
  * @param partitionMaxBytes of one partition in one fetch
  * @param pace at which the rate limits admit fetches
  * @param refresh requests source metadata; thread-safe
  * @param answer the same; completes when the response to a request started after the call has been reported, and not while the source is
- *     unreachable; thread-safe
+ *     unreachable; cancellable and thread-safe
  * @param awaySinceMs wall-clock time of the source's last response, -1 while it is reachable; thread-safe
  * @param blocked why a topic may not be mirrored from this source, null if it may; thread-safe
  * @param compacted whether the log cleaner processes a topic on the destination, or may soon; thread-safe
@@ -54,7 +54,7 @@ public record CopySettings(
         CopyMeter meter) {
     /** Examines leader epochs that the source does not list (hazards.md#compacted-epoch). Thread-safe; does not block. */
     public interface CompactedEpochs {
-        /** Returns whether compaction explains that the source lacks the local epochs above {@code epoch}, up to {@code endOffset}. */
+        /** Returns whether compaction explains that the source lacks the local epochs above {@code epoch}, up to {@code endOffset}. Cancellable. */
         CompletableFuture<Boolean> above(CopyRunner.Target target, int epoch, long endOffset);
     }
 }

@@ -89,7 +89,9 @@ public sealed interface CopyState {
     enum Stage {
         BEGIN,
         TAIL,
-        OFFSETS
+        OFFSETS,
+        /** The connection was interrupted during TAIL or OFFSETS, so the awaited response may describe a log that was replaced. */
+        OUTDATED
     }
 
     /** See {@link CopyPhase#COPYING}. */

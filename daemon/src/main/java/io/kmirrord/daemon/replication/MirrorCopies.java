@@ -13,22 +13,19 @@ import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.protocol.FetchedPartition;
 import io.kmirrord.protocol.RecordBatches;
 import io.kmirrord.protocol.WireException;
-import io.kmirrord.statemachine.Tail;
 import io.kmirrord.statemachine.decision.Failure;
-import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.protocol.Errors;
 
 /** The replicating partitions of one mirror on one shard, and the fetchers that they share. Confined to the shard's queue. */
 public final class MirrorCopies implements AutoCloseable {
@@ -42,7 +39,7 @@ public final class MirrorCopies implements AutoCloseable {
     private final CopySettings settings;
     private final CopyMachine machine;
     private final CopyBridge bridge;
-    private final SourceQueries asker;
+    private final SourceQueries queries;
     private final HighWatermarks highWatermarks;
     private final AwaitedCommits awaited;
     private final SourceEnds sourceEnds;
@@ -51,8 +48,8 @@ public final class MirrorCopies implements AutoCloseable {
 
     private final Map<Integer, BrokerFetcher> fetchers = new HashMap<>();
     private final Map<CopyRunner, Fetching> fetching = new HashMap<>();
-    /** Runners that started while a blocker was recorded, which the source has not confirmed since. */
-    private final Set<CopyRunner> doubting = new HashSet<>();
+    /** Runners that started while a blocker was recorded, which the source has not confirmed since, and the awaited metadata. */
+    private final Map<CopyRunner, CompletableFuture<Void>> doubting = new HashMap<>();
 
     private final ContinuityChecks proofs;
     private SourceView view = SourceView.NONE;
@@ -64,7 +61,7 @@ public final class MirrorCopies implements AutoCloseable {
         this.settings = settings;
         machine = new CopyMachine(settings.limits());
         bridge = new CopyBridge(settings.bridge());
-        asker = new SourceQueries(settings.source());
+        queries = new SourceQueries(queue, settings);
         highWatermarks = new HighWatermarks(queue, settings.bridge(), settings.limited());
         awaited = new AwaitedCommits(queue, settings.bridge());
         sourceEnds = new SourceEnds(queue, settings.source());
@@ -102,9 +99,10 @@ public final class MirrorCopies implements AutoCloseable {
         } else {
             // The view is older than this runner, and an operator may have fixed the cause since. So the runner waits
             // for new source metadata, however long that takes.
-            doubting.add(runner);
-            queue.then(settings.answer().get(), (answered, problem) -> {
-                if (doubting.remove(runner)) {
+            CompletableFuture<Void> metadata = settings.answer().get();
+            doubting.put(runner, metadata);
+            queue.then(metadata, (answered, problem) -> {
+                if (doubting.remove(runner) != null) {
                     reportSource(runner);
                 }
             });
@@ -116,7 +114,7 @@ public final class MirrorCopies implements AutoCloseable {
     public CompletableFuture<Void> stop(CopyRunner runner) {
         runners.remove(runner);
         highWatermarks.remove(runner);
-        doubting.remove(runner);
+        Optional.ofNullable(doubting.remove(runner)).ifPresent(metadata -> metadata.cancel(false));
         stopFetch(runner);
         return runner.stop();
     }
@@ -150,7 +148,7 @@ public final class MirrorCopies implements AutoCloseable {
         if (status.blocker() == null && runner.sourceIdChanged()) {
             return new SourceStatus(status.source(), Blockers.changedId());
         }
-        return status.blocker() != null && doubting.contains(runner) ? new SourceStatus(null, null) : status;
+        return status.blocker() != null && doubting.containsKey(runner) ? new SourceStatus(null, null) : status;
     }
 
     /** The wall-clock time of the source's last response; -1 while the source is reachable. */
@@ -278,9 +276,8 @@ public final class MirrorCopies implements AutoCloseable {
                 bridge.begin(runner.target(), begin, sink);
             }
             case CopyEffect.SetLogStart set -> bridge.setLogStart(runner.target(), set, sink);
-            case CopyEffect.CheckTail check ->
-                asker.checkTail(name(runner), check, event -> compareTail(runner, check, event, sink));
-            case CopyEffect.ListOffsets list -> asker.listOffsets(name(runner), list, sink);
+            case CopyEffect.CheckTail check -> queries.checkTail(runner, check);
+            case CopyEffect.ListOffsets list -> queries.listOffsets(runner, list);
             case CopyEffect.RefreshSource _ -> settings.refresh().run();
             case CopyEffect.Schedule timer ->
                 queue.schedule(
@@ -291,71 +288,6 @@ public final class MirrorCopies implements AutoCloseable {
                 throw new IllegalStateException(
                         "an effect that needs the records or the listener of its runner: " + effect);
         }
-    }
-
-    private void compareTail(CopyRunner runner, CopyEffect.CheckTail check, CopyEvent event, Consumer<CopyEvent> sink) {
-        if (!(event instanceof CopyEvent.TailChecked checked) || checked.endOffset() < check.logEnd()) {
-            sink.accept(event);
-            return;
-        }
-        long attempt = checked.attempt();
-        var _ = compared(runner, check, checked).whenComplete((outcome, problem) -> {
-            if (outcome != null) {
-                sink.accept(outcome);
-            } else {
-                String why = problem == null ? "no response" : Problems.text(problem);
-                Errors error = problem != null && Problems.unwrap(problem) instanceof WireException wire
-                        ? PartitionFailures.code(wire)
-                        : Errors.NONE;
-                sink.accept(new CopyEvent.SourceFailed(attempt, error, "last batch: " + why));
-            }
-        });
-    }
-
-    private CompletableFuture<CopyEvent> compared(
-            CopyRunner runner, CopyEffect.CheckTail check, CopyEvent.TailChecked checked) {
-        long attempt = checked.attempt();
-        if (checked.epoch() == check.epoch()) {
-            return lastBatch(runner, attempt)
-                    .thenApply(last -> ifAllowed(
-                            runner,
-                            check,
-                            last,
-                            new CopyEvent.TailChecked(
-                                    attempt, checked.epoch(), checked.endOffset(), last.tail(), last.commonEnd())));
-        }
-        return settings.compactedEpochs()
-                .above(runner.target(), checked.epoch(), checked.endOffset())
-                .thenCompose(compacted -> compacted
-                        ? lastBatch(runner, attempt)
-                                .<CopyEvent>thenApply(last -> last.tail() == Tail.DIFFERENT
-                                        ? checked
-                                        : ifAllowed(
-                                                runner,
-                                                check,
-                                                last,
-                                                new CopyEvent.TailCompacted(attempt, checked.epoch())))
-                        : CompletableFuture.<CopyEvent>completedFuture(checked));
-    }
-
-    private CopyEvent ifAllowed(
-            CopyRunner runner, CopyEffect.CheckTail check, LastBatch last, CopyEvent.Outcome outcome) {
-        CopyRunner.Target target = runner.target();
-        boolean compacted = settings.compacted().test(target.topic());
-        return target.continuity().allows(check.logEnd(), last.commonEnd(), compacted)
-                ? outcome
-                : new CopyEvent.TailUncompared(outcome.attempt(), outcome);
-    }
-
-    private CompletableFuture<LastBatch> lastBatch(CopyRunner runner, long attempt) {
-        return settings.tails().apply(runner.target()).thenApply(last -> {
-            queue.post(() -> {
-                if (runner.attempt() == attempt) {
-                    runner.last(last.ours());
-                }
-            });
-            return last;
-        });
     }
 
     void fetch(CopyRunner runner, CopyEffect.Fetch fetch) {
@@ -427,7 +359,7 @@ public final class MirrorCopies implements AutoCloseable {
         }
     }
 
-    private static TopicPartition name(CopyRunner runner) {
+    static TopicPartition name(CopyRunner runner) {
         return new TopicPartition(
                 runner.target().topic(), runner.target().partition().partition());
     }
@@ -447,6 +379,7 @@ public final class MirrorCopies implements AutoCloseable {
         }
         runners.forEach(highWatermarks::remove);
         runners.clear();
+        doubting.values().forEach(metadata -> metadata.cancel(false));
         doubting.clear();
     }
 

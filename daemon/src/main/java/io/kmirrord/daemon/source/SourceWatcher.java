@@ -9,7 +9,7 @@ import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
 import io.kmirrord.protocol.WireException;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
  * Requests the source's topic metadata about once a second, less often for thousands, sooner on request, one request at a time. Confined to
  * its queue, except for {@link #refresh}, {@link #answer} and {@link #awaySinceMs}.
  */
+@SuppressWarnings("UndefinedEquals") // Futures are distinguished by identity.
 public final class SourceWatcher {
     private static final Logger LOG = LoggerFactory.getLogger(SourceWatcher.class);
     /** A requested refresh is sent at least this long after the last response. */
@@ -51,9 +52,9 @@ public final class SourceWatcher {
     private SourceView view = SourceView.NONE;
     private @Nullable String lastProblem;
     /** Futures that wait for the next request, and for the one in flight. */
-    private List<CompletableFuture<Void>> waiting = new ArrayList<>();
+    private final Set<CompletableFuture<Void>> waiting = new LinkedHashSet<>();
 
-    private List<CompletableFuture<Void>> requested = new ArrayList<>();
+    private final Set<CompletableFuture<Void>> requested = new LinkedHashSet<>();
     private long turn;
     private boolean asking;
     private boolean soon;
@@ -153,11 +154,15 @@ public final class SourceWatcher {
      * Requests metadata soon. Thread-safe.
      *
      * @return completes on the queue once the source has responded to a request sent after this call, and the listener has been notified of
-     *     any change; also after a permanent rejection, but never while the source is unreachable
+     *     any change; also after a permanent rejection, but never while the source is unreachable, so a caller that gives up must cancel it
      */
     public CompletableFuture<Void> answer() {
         CompletableFuture<Void> answered = new CompletableFuture<>();
         queue.post(() -> waiting.add(answered));
+        queue.then(answered, (nothing, cancelled) -> {
+            waiting.remove(answered);
+            requested.remove(answered);
+        });
         refresh();
         return answered;
     }
@@ -180,7 +185,7 @@ public final class SourceWatcher {
         asking = true;
         soon = false;
         requested.addAll(waiting);
-        waiting = new ArrayList<>();
+        waiting.clear();
         queue.then(source.metadata(new TopicSelection.Names(topics.get())), this::answered);
     }
 
@@ -208,8 +213,8 @@ public final class SourceWatcher {
             listener.accept(view);
         }
         if (answer != null || isFinal(problem)) {
-            List<CompletableFuture<Void>> served = requested;
-            requested = new ArrayList<>();
+            List<CompletableFuture<Void>> served = List.copyOf(requested);
+            requested.clear();
             served.forEach(one -> one.complete(null));
         }
     }

@@ -35,6 +35,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** A source cluster in memory. Its log per partition is a list of batches. Thread-safe by one lock. */
+@SuppressWarnings("UndefinedEquals") // Futures are distinguished by identity.
 public final class FakeSource implements WireClient {
     final Map<TopicPartition, List<FakeBatch>> logs = new HashMap<>();
     final Map<TopicPartition, Long> starts = new HashMap<>();
@@ -56,6 +57,12 @@ public final class FakeSource implements WireClient {
     private volatile boolean overQuota;
     private volatile boolean listening;
 
+    /** The epoch lookups that wait for {@link #releaseLookups}, with the responses at the time of their calls. */
+    private final Map<CompletableFuture<Map<TopicPartition, EpochEnd>>, Map<TopicPartition, EpochEnd>> heldLookups =
+            new HashMap<>();
+
+    private boolean holdsLookups;
+    private int epochLookups;
     private int failing;
     private BiFunction<Integer, byte[], CompletableFuture<Optional<byte[]>>> agent =
             (broker, payload) -> CompletableFuture.completedFuture(Optional.empty());
@@ -264,7 +271,33 @@ public final class FakeSource implements WireClient {
             }
             answer.put(partition, new EpochEnd(epochError, epoch, end));
         });
-        return CompletableFuture.completedFuture(answer);
+        epochLookups++;
+        if (!holdsLookups) {
+            return CompletableFuture.completedFuture(answer);
+        }
+        CompletableFuture<Map<TopicPartition, EpochEnd>> response = new CompletableFuture<>();
+        heldLookups.put(response, answer);
+        return response;
+    }
+
+    /** Delays the responses to further epoch lookups. */
+    public synchronized void holdLookups() {
+        holdsLookups = true;
+    }
+
+    public synchronized void releaseLookups() {
+        holdsLookups = false;
+        Map.copyOf(heldLookups).forEach(CompletableFuture::complete);
+    }
+
+    /** Returns the number of epoch lookups so far. */
+    public synchronized int epochLookups() {
+        return epochLookups;
+    }
+
+    /** Returns the number of epoch lookups that are neither answered nor cancelled. */
+    public synchronized long pendingLookups() {
+        return heldLookups.keySet().stream().filter(lookup -> !lookup.isDone()).count();
     }
 
     @Override

@@ -44,7 +44,7 @@ final class ComparisonBytesTest {
     private final MirrorSource source = new MirrorSource(
             client,
             new FakeAdmin(),
-            new SourcePositions(StateTopicConfig.of("127.0.0.1:1"), "destination"),
+            new SourcePositions(client, StateTopicConfig.of("127.0.0.1:1"), "destination"),
             SourcePolicy.EVERYTHING);
     private final SourceEffects effects =
             new SourceEffects(new BridgeEffects(bridge), mirror -> CompletableFuture.completedFuture(source));

@@ -32,7 +32,7 @@ final class MirrorSourceTest {
     private final MirrorSource source = new MirrorSource(
             client,
             new FakeAdmin(),
-            new SourcePositions(StateTopicConfig.of("127.0.0.1:1"), "destination"),
+            new SourcePositions(client, StateTopicConfig.of("127.0.0.1:1"), "destination"),
             SourcePolicy.EVERYTHING);
 
     @Test
@@ -59,12 +59,33 @@ final class MirrorSourceTest {
                 .last()
                 .isInstanceOfSatisfying(
                         TopicSelection.Names.class,
-                        request -> assertThat(request.names()).hasSize(500));
+                        request -> assertThat(request.names()).hasSize(499));
         assertThat(topics.subList(1, 499)).allSatisfy(topic -> assertThat(topic).isCompleted());
         assertThat(List.of(topics.get(0), topics.get(499))).allMatch(CompletableFuture::isCompletedExceptionally);
 
         assertThat(source.topic(PARTITION)).isCompletedExceptionally();
         assertThat(client.metadataRequests()).last().isEqualTo(TopicSelection.names("orders"));
+    }
+
+    @Test
+    void cancelledReadsLeaveNoRequestForASourceThatDoesNotRespond() {
+        CompletableFuture<ClusterMetadata> topics = new CompletableFuture<>();
+        CompletableFuture<ClusterMetadata> positions = new CompletableFuture<>();
+        client.holdMetadata(topics);
+        assertThat(source.topic(PARTITION)).isNotDone();
+        client.holdMetadata(positions);
+        assertThat(source.position(PARTITION)).isNotDone();
+        Cancellation cancellation = new Cancellation();
+        MirrorSource cancellable = source.until(cancellation);
+        List<CompletableFuture<?>> reads = List.of(cancellable.topic(PARTITION), cancellable.position(PARTITION));
+
+        cancellation.cancel();
+
+        assertThat(reads).allMatch(CompletableFuture::isCompletedExceptionally);
+        assertThat(cancellable.topic(PARTITION)).isCompletedExceptionally();
+        topics.complete(EngineFixture.orders(1));
+        positions.complete(EngineFixture.orders(1));
+        assertThat(client.metadataRequests()).hasSize(2);
     }
 
     @ParameterizedTest

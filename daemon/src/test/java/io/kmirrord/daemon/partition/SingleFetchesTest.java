@@ -138,6 +138,19 @@ final class SingleFetchesTest {
     }
 
     @Test
+    void cancelledFetchesThatWaitAreNotSent() {
+        flood().forEach(result -> result.cancel(false));
+
+        int sent = 0;
+        for (Session next = inFlight.poll(); next != null; next = inFlight.poll()) {
+            next.response.complete(new Response(Set.of()));
+            sent++;
+        }
+
+        assertThat(sent).isEqualTo(SingleFetches.MOST_SESSIONS);
+    }
+
+    @Test
     void anIdleSessionIsReusedAndNotClosedUnderItsNextFetch() {
         CompletableFuture<FetchResult> first = fetch(1, 0);
         Session session = inFlight.remove();

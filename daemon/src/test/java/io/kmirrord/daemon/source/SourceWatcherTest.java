@@ -11,6 +11,7 @@ import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.testkit.process.Poll;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -116,6 +117,21 @@ final class SourceWatcherTest {
         assertThat(views)
                 .extracting(SourceView::blocker)
                 .contains(new Failure(FailureCode.SOURCE_OTHER_CLUSTER, "another cluster"));
+    }
+
+    @Test
+    void aCancelledWaitIsNotRetainedWhileTheSourceDoesNotRespond() {
+        source.holdMetadata(new CompletableFuture<>());
+        watcher.start();
+        WeakReference<CompletableFuture<Void>> wait = new WeakReference<>(watcher.answer());
+
+        Objects.requireNonNull(wait.get()).cancel(false);
+
+        assertThat(Poll.until(Duration.ofSeconds(10), () -> {
+                    System.gc();
+                    return wait.get() == null;
+                }))
+                .isTrue();
     }
 
     @ParameterizedTest

@@ -4,7 +4,6 @@ package io.kmirrord.protocol.client;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.PartitionLeader;
-import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.protocol.net.Futures;
 import io.netty.channel.EventLoop;
@@ -16,14 +15,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a lookup for many partitions to their leaders. Retries until the deadline where a leader has moved or cannot be reached. Confined
- * to one event loop.
+ * Sends a lookup for many partitions to their leaders. Retries where a leader has moved or cannot be reached, until the deadline or
+ * until its result is cancelled. Confined to one event loop.
  *
  * @param <Q> query for a partition
  * @param <A> result for a partition
@@ -35,7 +35,7 @@ final class LeaderLookup<Q, A> {
 
     /** One kind of lookup request. */
     interface Question<Q, A> {
-        /** Queries one broker about some partitions. The response may lack some of them. */
+        /** Queries one broker about some partitions. The response may lack some of them, and may be cancelled. */
         CompletableFuture<Map<TopicPartition, A>> ask(int brokerId, Map<TopicPartition, Q> partitions);
 
         /** Returns a result that contains only an error. */
@@ -50,7 +50,9 @@ final class LeaderLookup<Q, A> {
     private final long deadlineNanos;
     private final Map<TopicPartition, A> answers = new HashMap<>();
     private final CompletableFuture<Map<TopicPartition, A>> result = new CompletableFuture<>();
-    private @Nullable ClusterMetadata lastMetadata;
+
+    /** The requests of the current step. Read by the thread that cancels the result. */
+    private final List<CompletableFuture<?>> awaited = new CopyOnWriteArrayList<>();
 
     LeaderLookup(NettyWireClient client, EventLoop loop, Question<Q, A> question, Duration timeout) {
         this.client = client;
@@ -62,9 +64,10 @@ final class LeaderLookup<Q, A> {
     CompletableFuture<Map<TopicPartition, A>> start(Map<TopicPartition, Q> partitions) {
         Map<TopicPartition, Q> copy = new HashMap<>(partitions);
         boolean known = copy.keySet().stream().allMatch(p -> client.leader(p).isPresent());
+        Futures.onEnd(result, () -> awaited.forEach(request -> request.cancel(false)));
         loop.execute(() -> {
             if (known) {
-                round(copy, 1);
+                round(copy, 1, Map.of());
             } else {
                 refreshThenRound(copy, 1);
             }
@@ -72,13 +75,26 @@ final class LeaderLookup<Q, A> {
         return result;
     }
 
-    private void round(Map<TopicPartition, Q> pending, int attempt) {
+    private <T> CompletableFuture<T> await(CompletableFuture<T> request) {
+        awaited.add(request);
+        if (result.isDone()) {
+            request.cancel(false);
+        }
+        return request;
+    }
+
+    /** @param topics of the metadata response that preceded this round, by name */
+    private void round(Map<TopicPartition, Q> pending, int attempt, Map<String, ClusterMetadata.Topic> topics) {
+        if (result.isDone()) {
+            return;
+        }
+        awaited.clear();
         Map<Integer, Map<TopicPartition, Q>> byLeader = new HashMap<>();
         pending.forEach((partition, q) -> {
             Integer leader =
                     client.leader(partition).map(PartitionLeader::brokerId).orElse(-1);
             if (leader < 0) {
-                answers.put(partition, question.error(withoutLeader(partition)));
+                answers.put(partition, question.error(withoutLeader(partition, topics.get(partition.topic()))));
             } else {
                 byLeader.computeIfAbsent(leader, id -> new HashMap<>()).put(partition, q);
             }
@@ -95,7 +111,7 @@ final class LeaderLookup<Q, A> {
     private CompletableFuture<Void> ask(int brokerId, Map<TopicPartition, Q> part) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         Futures.onDone(
-                question.ask(brokerId, part),
+                await(question.ask(brokerId, part)),
                 got -> loop.execute(() -> {
                     part.keySet()
                             .forEach(p -> answers.put(
@@ -113,9 +129,7 @@ final class LeaderLookup<Q, A> {
         return done;
     }
 
-    private Errors withoutLeader(TopicPartition partition) {
-        ClusterMetadata metadata = lastMetadata;
-        ClusterMetadata.Topic topic = metadata == null ? null : metadata.topic(partition.topic());
+    private static Errors withoutLeader(TopicPartition partition, ClusterMetadata.@Nullable Topic topic) {
         if (topic == null) {
             return Errors.LEADER_NOT_AVAILABLE;
         }
@@ -127,6 +141,10 @@ final class LeaderLookup<Q, A> {
     }
 
     private void next(Map<TopicPartition, Q> requested, int attempt) {
+        if (result.isDone()) {
+            return;
+        }
+        awaited.clear();
         Map<TopicPartition, Q> again = new HashMap<>();
         requested.forEach((partition, q) -> {
             A answer = answers.get(partition);
@@ -159,20 +177,21 @@ final class LeaderLookup<Q, A> {
     }
 
     private void refreshThenRound(Map<TopicPartition, Q> pending, int attempt) {
+        if (result.isDone()) {
+            return;
+        }
         Set<String> topics =
                 pending.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
         Futures.onDone(
-                client.metadata(new TopicSelection.Names(topics)),
-                metadata -> loop.execute(() -> {
-                    lastMetadata = metadata;
-                    round(pending, attempt);
-                }),
+                await(client.refreshLeaders(topics)),
+                refreshed -> loop.execute(() -> round(pending, attempt, refreshed)),
                 error -> loop.execute(() -> unreachable(pending, attempt, error)));
     }
 
     private void unreachable(Map<TopicPartition, Q> pending, int attempt, WireException error) {
+        awaited.clear();
         boolean hopeless = error.category() == ErrorCategory.FATAL || error.category() == ErrorCategory.UNAUTHENTICATED;
-        if (hopeless || System.nanoTime() > deadlineNanos) {
+        if (hopeless || result.isDone() || System.nanoTime() > deadlineNanos) {
             result.completeExceptionally(error);
             return;
         }

@@ -15,12 +15,15 @@ import io.kmirrord.protocol.WireClient;
 import io.kmirrord.protocol.WireConfig;
 import io.kmirrord.protocol.net.Futures;
 import io.kmirrord.protocol.net.NettyResources;
+import io.kmirrord.protocol.net.SharedRequests;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /** Implements {@link WireClient} on Netty. Thread-safe. */
@@ -33,6 +36,8 @@ public final class NettyWireClient implements WireClient {
     private final LeaderWatch watch;
     private final SharedLookups<OffsetSpec, ListedOffset> offsets;
     private final SharedLookups<EpochQuery, EpochEnd> epochEnds;
+    private final SharedRequests<Set<String>, Map<String, ClusterMetadata.Topic>> leaders =
+            new SharedRequests<>(this::topics);
     private final Set<NettyFetchSession> sessions = ConcurrentHashMap.newKeySet();
     private final Set<NettyParallelFetches> parallel = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
@@ -73,6 +78,24 @@ public final class NettyWireClient implements WireClient {
                         }),
                 result);
         return result;
+    }
+
+    /** Refreshes the leaders of topics in a request that lookups share, and returns all topics of the response by name. */
+    CompletableFuture<Map<String, ClusterMetadata.Topic>> refreshLeaders(Set<String> topics) {
+        return leaders.send(topics);
+    }
+
+    private CompletableFuture<Map<String, ClusterMetadata.Topic>> topics(List<Set<String>> wanted) {
+        Set<String> names = wanted.stream().flatMap(Set::stream).collect(Collectors.toSet());
+        return metadata(new TopicSelection.Names(names)).thenApply(response -> {
+            Map<String, ClusterMetadata.Topic> byName = new HashMap<>();
+            for (ClusterMetadata.Topic topic : response.topics()) {
+                if (topic.name() != null) {
+                    byName.putIfAbsent(topic.name(), topic);
+                }
+            }
+            return byName;
+        });
     }
 
     @Override

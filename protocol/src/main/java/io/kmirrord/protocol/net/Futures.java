@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +41,24 @@ public final class Futures {
         onDone(from, to::complete, to::completeExceptionally);
     }
 
+    /** Runs an action when a stage has ended in any way. An exception from it is logged. */
+    public static void onEnd(CompletionStage<?> stage, Runnable action) {
+        var _ = stage.whenComplete((result, failure) -> runLogged(action));
+    }
+
+    /** Returns a result that cancels the request behind it if it ends first, as when it is cancelled or times out. */
+    public static <T> CompletableFuture<T> cancelling(CompletableFuture<?> request, CompletableFuture<T> result) {
+        onEnd(result, () -> request.cancel(false));
+        return result;
+    }
+
+    /** Unlike {@code thenApply}, fails with the {@link WireException} itself, and is {@link #cancelling} the request. */
+    public static <T, R> CompletableFuture<R> map(CompletableFuture<T> request, Function<T, R> function) {
+        CompletableFuture<R> result = new CompletableFuture<>();
+        pipe(request.thenApply(function), result);
+        return cancelling(request, result);
+    }
+
     /** Runs an action on a loop later. An exception from it is logged; nothing happens once the loop has ended. */
     public static void later(EventLoop loop, long delayMs, Runnable action) {
         var _ = loop.schedule(() -> runLogged(action), delayMs, TimeUnit.MILLISECONDS);
@@ -49,7 +68,7 @@ public final class Futures {
         try {
             action.run();
         } catch (RuntimeException e) {
-            LOG.error("a delayed action failed", e);
+            LOG.error("a callback failed", e);
         }
     }
 

@@ -84,6 +84,22 @@ final class SharedLookupsTest {
     }
 
     @Test
+    void cancelledLookupsAreNotSent() {
+        CompletableFuture<String> first = lookUp(1, 0, "end");
+        for (int attempt = 0; attempt < 1_000; attempt++) {
+            lookups.ask(1, Map.of(new TopicPartition("t", 1), "abandoned")).cancel(false);
+        }
+        CompletableFuture<String> last = lookUp(1, 1, "end");
+
+        respond(0);
+        respond(1);
+
+        assertThat(first).isCompleted();
+        assertThat(last).isCompletedWithValue("end from request 1");
+        assertThat(sent).hasSize(2);
+    }
+
+    @Test
     void aBrokerThatDoesNotRespondDelaysAndFailsOnlyItsOwnLookups() {
         List<CompletableFuture<String>> frozen = List.of(lookUp(1, 0, "end"), lookUp(1, 1, "end"));
         CompletableFuture<String> other = lookUp(2, 2, "end");
