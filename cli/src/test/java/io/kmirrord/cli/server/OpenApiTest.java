@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Keeps the published document and the reference page equal to the routes. */
+/** Keeps the published document and the guide equal to what the server accepts. */
 final class OpenApiTest {
     private static final Path REFERENCE = Path.of("..", "docs", "reference");
 
@@ -31,24 +31,13 @@ final class OpenApiTest {
     }
 
     @Test
-    void theReferenceListsEveryRoute() throws IOException {
-        StringBuilder text = new StringBuilder("| route | needs | fields |\n|---|---|---|\n");
-        for (Route route : Route.values()) {
-            text.append("| `%s %s` | %s | %s |\n"
-                    .formatted(
-                            route.method,
-                            route.path,
-                            route.role.needs,
-                            code(route.fields().stream().map(field -> field.key))));
-        }
-        text.append("\nWithout ALTER on the cluster, only these settings can be changed: ")
-                .append(code(AccessRules.OWNER_SETTINGS.stream()))
-                .append(".\n");
+    void theGuideListsTheSettingsThatATeamCanChange() throws IOException {
         Golden.checkPart(
-                REFERENCE.resolve("admin-api.md"),
-                "<!-- routes: written by OpenApiTest -->\n",
-                "<!-- end of routes -->\n",
-                text.toString());
+                Path.of("..", "docs", "operate", "admin-api.md"),
+                "<!-- settings: written by OpenApiTest -->\n",
+                "<!-- end of settings -->\n",
+                "Without ALTER on the cluster, only these settings can be changed: "
+                        + code(AccessRules.OWNER_SETTINGS.stream()) + ".\n");
         assertThat(MirrorSetting.TABLE.rows()).map(Setting::key).containsAll(AccessRules.OWNER_SETTINGS);
     }
 

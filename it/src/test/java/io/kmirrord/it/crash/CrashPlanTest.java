@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** The crash plan covers every point of the state machine, and the guide shows the plan. */
 final class CrashPlanTest {
-    private static final Path DOCUMENT = Path.of("../docs/development/crash-points.md");
+    private static final Path DOCUMENT = Path.of("../docs/development/statemachine.md");
     private static final String BEGIN = "<!-- crash points: generated -->\n";
 
     @Test

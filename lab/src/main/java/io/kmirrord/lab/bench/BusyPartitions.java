@@ -28,6 +28,11 @@ import org.apache.kafka.clients.admin.NewTopic;
 /**
  * Times commands and a daemon's start while up to 50,000 partitions are busy. The topics exist only in the cluster's metadata: their
  * broker is killed, and its session does not expire. A {@link SimulatedDaemon} reports on them. Stateless.
+ *
+ * <p>Method of {@code bench/run --only busy-partitions}: the controller, the state topic's broker, {@code mirrorctl} (384 MB of heap)
+ * and the daemon that starts (512 MB) are real. The topics, of ten partitions each, exist only in the metadata: their broker is killed
+ * and its session never expires. A simulated daemon writes their states and snapshots with the real writers, and stops nothing, so
+ * {@code failover} has {@code --timeout 1s}. The printed lag and loss are checked.
  */
 final class BusyPartitions implements Benchmark {
     private static final List<Integer> TOPICS = List.of(100, 1_000, 5_000);

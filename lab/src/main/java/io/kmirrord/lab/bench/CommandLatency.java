@@ -18,7 +18,17 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/** Measures how long commands take, with three destination brokers and idle mirrors of 24 partitions. Stateless. */
+/**
+ * Measures how long commands take, with three destination brokers and idle mirrors of 24 partitions. Stateless.
+ *
+ * <p>Method of {@code bench/run --only commands}: each command starts through the package's launcher with its class archive, just
+ * after a new JVM that lists the topics with an Admin client. Each mirror has 24 idle partitions with three replicas on three brokers.
+ * Brokers and daemons use only the first JIT compiler, because the second would compete for the cores. {@code promote} excludes its
+ * quiet period.
+ *
+ * <p>Unless it is new, the state topic has 30 days of compacted heartbeats and group sync records, the maximum of 70 uncompacted
+ * minutes, and an hour of progress reports.
+ */
 final class CommandLatency implements Benchmark {
     private static final String COMMAND = "mirrorctl, s";
     private static final String ADMIN = "Admin client, s";

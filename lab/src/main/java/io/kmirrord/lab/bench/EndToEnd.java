@@ -13,7 +13,13 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Measures the time from a producer on the source to a consumer of each cluster. */
+/**
+ * Measures the time from a producer on the source to a consumer of each cluster.
+ *
+ * <p>Method of {@code bench/run --only latency}: a producer writes 1,000 records of 1 KB per second to 4 partitions, with
+ * {@code linger.ms=0}. One consumer polls the source across the daemon's simulated network, and one the destination. The mirror has
+ * {@code fetch.interval.ms=0}. Each measurement lasts 4 s, after one 60 s warm-up.
+ */
 record EndToEnd(List<Network> networks) implements Benchmark {
     static final String NAME = "latency";
     static final List<Network> NETWORKS = List.of(Network.NEAR, Network.FAR);

@@ -17,6 +17,10 @@ import java.util.Random;
 /**
  * Counts the bytes that a failback of full logs fetches from a distant cluster. Every comparison of batches is followed by up to 1 MB of
  * records on that cluster, so one that fetches more than it needs shows in the ratio. Stateless.
+ *
+ * <p>Method of {@code bench/run --only full-failback}: each partition has 4 MB in common, 0.2 MB unreplicated and 1 MB written after
+ * the failover, in batches of up to 16 KB. <em>Fetched</em> is everything that the active cluster sent until the logs were equal,
+ * including metadata and the state topic. <em>Different</em> is the growth of its logs since the failover.
  */
 final class FailbackBytes implements Benchmark {
     private static final String FETCHED = "fetched, MB";

@@ -11,7 +11,13 @@ import java.util.List;
 import java.util.Locale;
 import org.apache.kafka.clients.admin.Admin;
 
-/** Compares a failover with that of the {@link Baseline}. Stateless. */
+/**
+ * Compares a failover with that of the {@link Baseline}. Stateless.
+ *
+ * <p>Method of {@code bench/run --only failover}: the checked-out build and the baseline fail over in turn from one running source,
+ * with only the first JIT compiler and no class archive. Every log has an unflushed record. The benchmark {@code failover} has 24
+ * partitions with three replicas. {@code large-failover} has one replica, so that each log is flushed before it opens.
+ */
 record FailoverTime(String name, int topics, int partitionsPerTopic, int replicas, int rounds) implements Benchmark {
     static final FailoverTime SMALL = new FailoverTime("failover", 1, 24, 3, 7);
     /** With one replica, each partition is flushed before it opens. */

@@ -13,7 +13,39 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import org.apache.kafka.clients.admin.NewTopic;
 
-/** Measures operations on a log and on one ten times as large, to find work that grows faster than its input. Stateless. */
+/**
+ * Measures operations on a log and on one ten times as large, to find work that grows faster than its input. Stateless.
+ *
+ * <p>Method of {@code bench/run --only growth}: each operation runs once at each size.
+ *
+ * <ul>
+ *   <li>{@code salvage}, at 1× 16 tails of 10 MB, in batches of 10 MB: {@code end-drill}
+ *   <li>{@code recovery-points}, at 1× 30 MB behind an open transaction: the searches of a consistent failover, during the writes and
+ *       30 idle seconds
+ *   <li>{@code segments}, at 1× 100 segments: the first replication, {@code verify}, and a drill of three records
+ *   <li>{@code aborted}, at 1× 100,000 aborted transactions: the same
+ *   <li>{@code end-drill}, at 1× an active segment of 94 MiB, in batches of 1 KiB: {@code end-drill} of three records
+ *   <li>{@code scan}, at 1× the same: the same after a broker restart, so that Kafka scans the segment as in a failback
+ *   <li>{@code verify}, at 1× 300,000 keys: {@code verify} by key, because the destination lacks one overwritten batch
+ *   <li>{@code epochs}, at 1× 300,000 leader epoch entries in three stopped partitions: a daemon restart, then the failover of another
+ *       topic
+ *   <li>{@code readiness}, at 1× 500,000 producer entries in 50 partitions: {@code check}
+ *   <li>{@code producers}, at 1× 10,000 producers in a partition: the replication of 60 records in 15 s
+ * </ul>
+ *
+ * <ul>
+ *   <li>Each cluster has one broker, except for a destination of two in {@code producers}. Daemons have the JVM options of the
+ *       package. Brokers have a 4 GB heap and only the first JIT compiler. Commands run in the benchmark's JVM.
+ *   <li>Segment files are written while the source is stopped, and are then replicated. {@code epochs} and {@code readiness} instead
+ *       write the destination's leader epoch checkpoints and producer snapshots, whose entries have no batches of their own.
+ *   <li>Bytes are {@code rchar} of a whole process. They include its other requests and the classes that it loads, which raises the
+ *       figures at 1× most. "The broker" is the destination's. The daemon's counter includes the bridge socket and Kafka's clients,
+ *       but not its own fetches.
+ *   <li>Kafka reads a segment's whole transaction index when it truncates, so {@code end-drill} grows with {@code aborted} by 34 bytes
+ *       for each transaction.
+ *   <li>A failure is counted even if its retry succeeds.
+ * </ul>
+ */
 final class Growth implements Benchmark {
     static final String NAME = "growth";
 

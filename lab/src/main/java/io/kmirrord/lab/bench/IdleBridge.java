@@ -13,6 +13,10 @@ import java.util.Map;
 /**
  * Measures what the agent costs a broker that mirrors nothing. Two JVMs differ even with the same code, and no number of rounds averages that out,
  * so a second broker without the agent serves as a control. Stateless.
+ *
+ * <p>Method of {@code bench/run --only idle-bridge}: a producer writes 100-byte records in 1 KB batches to a broker with the agent and
+ * no daemon, and to two without. After a 15 s warm-up per broker, each round measures throughput for 0.5 s, and the p99 of 3,000
+ * records at 4,000 per second. The verdict widens the confidence interval by the control's deviation from 1.
  */
 final class IdleBridge implements Benchmark {
     private static final String AGENT = "with the agent";

@@ -38,7 +38,15 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Measures what a daemon with default settings costs while nothing is written. Stateless. */
+/**
+ * Measures what a daemon with default settings costs while nothing is written. Stateless.
+ *
+ * <p>Method of {@code bench/run --only idle}: one daemon with default settings mirrors topics of one partition, to which nothing is
+ * written. Each group has offsets in its own topics. The destination is one node with TLS and SCRAM, and a relay counts the
+ * connections and bytes of a plaintext source with one broker. A round lasts three minutes, which is the interval of the rehearsal.
+ * The rehearsal's share is the CPU time of its thread, and all figures exclude JIT compilation. A rehearsal connects to every broker,
+ * so it costs more in a larger destination. {@code --case "10 topics"} omits the largest size.
+ */
 final class IdleDaemon implements Benchmark {
     private static final String CPU = "CPU, ms/s";
     private static final String REHEARSAL = "rehearsal, % of CPU";

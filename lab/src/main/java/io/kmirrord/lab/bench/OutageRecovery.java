@@ -13,6 +13,15 @@ import java.util.function.BooleanSupplier;
  * Measures whether a mirror keeps up with a steadily written source, and how soon it recovers from an outage of the network, while the
  * destination serves its own producer.
  *
+ * <p>Method of {@code bench/run --only outage}: four source partitions receive 10 KB records, which both clusters delete once
+ * replicated. The destination yields to a producer of 1,000 records of 1 KB per second, which is timed for 60 s without a mirror and
+ * 60 s with one. A relay then resets all connections for five minutes. The recovery ends at a lag of one second; its p99 excludes the
+ * time to reconnect.
+ *
+ * <pre>
+ * bench/run --only outage --source-rate 50 --outage 300    # about 15 minutes and 17 GB of disk space
+ * </pre>
+ *
  * @param megabytesPerSecond written to the source, before scaling
  * @param outageSeconds before scaling
  */

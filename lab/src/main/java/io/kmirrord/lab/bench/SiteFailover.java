@@ -17,7 +17,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 
-/** Compares the failover of a lost source's 50 mirrors with that of one mirror of the same topics. Stateless. */
+/**
+ * Compares the failover of a lost source's 50 mirrors with that of one mirror of the same topics. Stateless.
+ *
+ * <p>Method of {@code bench/run --only site}: mirrors replicate 50 topics of two partitions to two destinations with one broker each.
+ * One destination has a mirror per topic, and the other has a single mirror. Each round stops the source, waits until both report
+ * that, and times {@code failover --source west --yes} and {@code failover west --yes} in turn, including the start of the JVM without
+ * a class archive.
+ */
 final class SiteFailover implements Benchmark {
     private static final String MANY = "a mirror per topic, s";
     private static final String ONE = "one mirror, s";

@@ -22,6 +22,55 @@ import java.util.stream.Stream;
 /**
  * Compares the cost of mirroring a steady load with that of producing it directly to the destination, on a machine with spare CPU time.
  *
+ * <p>Method of {@code bench/run --only steady}: after a failover, the destination must bear the source's load. This benchmark
+ * therefore compares a mirror with the same load produced directly to the destination.
+ *
+ * <pre>
+ * bench/run --only steady                     # both loads, without and with TLS
+ * bench/run --only steady --case plaintext    # or TLS, '500 bytes' or '50 KB'
+ * cli/mirrorctl bench --only steady --quick   # the short form, whose clients use only the first JIT compiler
+ * </pre>
+ *
+ * <p>The source has one broker. The destination has three brokers and three replicas. A default Java producer writes 50 records per
+ * second to the partitions in turn: either 500 bytes each to 300 partitions, or 50 KB each to 12. A <em>neighbour</em> writes 10
+ * records per second with {@code acks=all} to another topic with three replicas and a leader on each destination broker. Both send at
+ * a random time within each period, so that they keep no fixed phase to the mirror's fetches. With TLS, all records are encrypted on
+ * every connection, except on the bridge's Unix socket.
+ *
+ * <ul>
+ *   <li>direct: the load is written to the destination, and read by its followers only
+ *   <li>no mirror: the load is written to the source, and read by no client
+ *   <li>consumer: the load is written to the source, and read by one Java consumer in a group, with the default fetch settings
+ *   <li>kmirrord: the load is written to the source, and read by a new mirror with the default settings
+ *   <li>kmirrord, interval 0: the load is written to the source, and read by the same mirror with {@code fetch.interval.ms=0}
+ *   <li>MirrorMaker 2: the load is written to the source, and read by one untuned MirrorMaker 2 process
+ * </ul>
+ *
+ * <p><b>Isolation.</b> The contenders use the same brokers, one at a time. Idle partitions make every replica fetch more expensive, so
+ * each cluster has only one load topic at any time. Outside kmirrord's turns, the mirror is deleted and the daemons are suspended with
+ * SIGSTOP. The agent and the idle state topics remain, as they do after a failover.
+ *
+ * <p><b>Load.</b> Each contender warms up with 200 small records per second. The measured rate is then halved, at most three times,
+ * until each contender leaves 30% of the machine idle in a short probe. The run reports a failure if a contender's medians show less
+ * than 25% idle time, less than 90% of the rate, or more than a second of lag.
+ *
+ * <p><b>Rounds.</b> Each of three rounds measures every contender for 30 s, and the next round reverses their order. MirrorMaker 2
+ * runs its rounds first, so that it warms up only once. The lag is read at the end of a turn, while the load still runs.
+ *
+ * <p><b>CPU time</b> is given in milliseconds per second, summed per thread without the JIT compilers. The destination's time includes
+ * the <em>copiers</em>: the daemons or MirrorMaker 2. The producers and the consumer are not counted. After each turn, the run prints
+ * the time of each process by thread group. Linux keeps 15 characters of a thread's name, so {@code data-plane-kafk} stands for both
+ * the network threads and the request handlers.
+ *
+ * <p><b>The short form</b> has turns of 10 s, which can miss a mirror's periodic tasks. Its JVMs use the serial collector and only the
+ * first JIT compiler, which needs little warm-up but produces slower code, above all for encryption. Its cases are marked "JIT tier
+ * 1", and each p95 rests on 100 records.
+ *
+ * <p>Rounds save requests only if a leader receives several records per round. At 25 records per second, each leader receives fewer
+ * than one, so the default interval makes almost no difference on the destination. With the large records, there are so few partitions
+ * that a fetch is cheap anyway. The source's additional time goes mostly to one fetch per daemon and round, so a longer interval
+ * reduces it.
+ *
  * @param quick uses only the JIT compiler's first tier and short turns
  */
 record SteadyCost(boolean quick) implements Benchmark {

@@ -11,7 +11,14 @@ import io.kmirrord.testkit.cluster.Versions;
 import java.time.Duration;
 import java.util.List;
 
-/** Measures for how long switchovers pause a running producer, between two clusters of one broker. Stateless. */
+/**
+ * Measures for how long switchovers pause a running producer, between two clusters of one broker. Stateless.
+ *
+ * <p>Method of {@code bench/run --only switchover}: an idempotent producer with default settings writes 100 records per second to 100
+ * partitions, and {@code --move-listener} moves it. Each cluster has one broker, and all JVMs use only the first JIT compiler. There
+ * are no transactions or consumer groups. The longest open transaction adds to the pause of transactional producers only. A round is
+ * one switchover in each direction, each with a new producer.
+ */
 final class SwitchoverPause implements Benchmark {
     static final String NAME = "switchover";
     private static final String PAUSE = "pause, s";

@@ -22,7 +22,40 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Measures what the truncations of a failback and of a consistent failover do to the other topics of three brokers. Stateless. */
+/**
+ * Measures what the truncations of a failback and of a consistent failover do to the other topics of three brokers. Stateless.
+ *
+ * <p>Method of {@code bench/run --only truncations}: the cluster under test has three brokers, three replicas and Kafka's default
+ * timeouts. The other cluster has one broker. Each round starts new clusters with only the first JIT compiler, and runs three
+ * commands:
+ *
+ * <ol>
+ *   <li>A failback truncates three records in every partition. It is timed until all partitions have caught up.
+ *   <li>A consistent failover undoes a transaction in every partition.
+ *   <li>The mirror starts again, and a plain failover stops it.
+ * </ol>
+ *
+ * <p>The topic receives 2 GB before each of the first two commands, because a truncation scans the log from the last producer
+ * snapshot. After each command, a {@code read_committed} consumer checks the number of records beyond that data.
+ *
+ * <ul>
+ *   <li>The partitions of {@code many}: 1,000, which receive 2 MB each
+ *   <li>The partitions of {@code full}: two, which receive 1 GB each and so nearly fill a default segment. Each further 1,000
+ *       {@code --megabytes} add a partition, and need 8 GB of disk space
+ * </ul>
+ *
+ * <p>Two producers each write 10 records per second with {@code acks=all} to leaders on all three brokers. The <em>neighbour's</em>
+ * topic has three replicas. The <em>control's</em> topic has one, so it shares the CPU time and the disk, but waits for no replica
+ * fetcher. Their worst latencies cover the command and the time until all mirror replicas are in sync.
+ *
+ * <p>ISR shrinks are counted in the leaders' logs, and other topics include the internal ones. A broker whose session expires leaves
+ * all its ISRs without such a log line, and is counted as fenced.
+ *
+ * <p>The consistent failover is a favourable case: the setting is enabled after the data, so a producer snapshot lies directly before
+ * its truncation. The failback has no such snapshot.
+ *
+ * <p>The ratios of the case {@code full} are unreliable, because each rests on one slow write or on a command of a few seconds.
+ */
 final class Truncations implements Benchmark {
     static final String NAME = "truncations";
     private static final int REPLICAS = 3;
