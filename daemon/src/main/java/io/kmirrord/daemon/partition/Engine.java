@@ -7,6 +7,7 @@ import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;
 import io.kmirrord.daemon.source.SourceView;
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Event;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.SourcePosition;
@@ -64,6 +65,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
     private final ExecutorService sampling = Threads.pool("kmirrord-sample", 1);
     private final LeadershipLookup lookup;
     private final MirrorSources sources;
+    private final AddedPartitions added;
     private final MarkPolicy marks;
     private final Map<TopicIdPartition, LocalLeadership> led = new HashMap<>();
     private final Map<String, MirrorInfo> mirrors = new HashMap<>();
@@ -76,6 +78,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
 
     public Engine(EngineParts parts, List<EventQueue> queues) {
         this.parts = parts;
+        added = new AddedPartitions(parts);
         sources = new MirrorSources(parts, this::viewed, this::reconcile);
         BridgeEffects local = new BridgeEffects(parts.bridge());
         marks = new MarkPolicy(parts.nowMs());
@@ -230,6 +233,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         CompletableFuture<?>[] dropped =
                 shards.stream().map(shard -> shard.drop(name)).toArray(CompletableFuture[]::new);
         sources.end(name);
+        added.forget(name);
         return CompletableFuture.allOf(dropped);
     }
 
@@ -245,6 +249,14 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
 
     private void viewed(String mirror, SourceView view) {
         shards.forEach(shard -> shard.view(mirror, view));
+        added.viewed(mirror, view, topic -> leadsFirstPartition(mirror, topic));
+    }
+
+    private boolean leadsFirstPartition(String mirror, String topic) {
+        MirrorInfo info = mirrors.get(mirror);
+        StateView.DesiredTopic desired = info == null ? null : info.topics().get(topic);
+        UUID id = desired == null || desired.state() == Desired.STOPPED ? null : desired.topicId();
+        return id != null && led.containsKey(new TopicIdPartition(id, 0));
     }
 
     /** Passes changed desired states to actors, and requests actors for partitions that have none. */
