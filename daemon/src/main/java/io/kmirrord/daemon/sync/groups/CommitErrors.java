@@ -29,6 +29,8 @@ final class CommitErrors {
     private static final Map<Errors, String> ADVICE = Map.of(
             Errors.OFFSET_METADATA_TOO_LARGE,
             "; raise offset.metadata.max.bytes on the destination brokers",
+            Errors.INVALID_COMMIT_OFFSET_SIZE,
+            "; raise max.message.bytes of __consumer_offsets on the destination",
             Errors.UNKNOWN_SERVER_ERROR,
             "; Kafka also reports this for an offset that exceeds max.message.bytes of __consumer_offsets,"
                     + " so check that config and the coordinator's log",
@@ -40,6 +42,11 @@ final class CommitErrors {
 
     static boolean isFatal(Errors error) {
         return FATAL.contains(error);
+    }
+
+    /** Brokers without KAFKA-21583 report an oversized batch as an unknown error. */
+    static boolean mayBeTooLarge(Errors error) {
+        return error == Errors.INVALID_COMMIT_OFFSET_SIZE || error == Errors.UNKNOWN_SERVER_ERROR;
     }
 
     static boolean isRetriable(Errors error) {

@@ -313,7 +313,7 @@ final class OffsetTransactions {
                 .setGroupId(group));
     }
 
-    /** A coordinator reports an oversized batch as an unknown error, so such groups are sent again in smaller requests. */
+    /** Groups whose batch may have been too large are sent again in smaller requests. */
     private void send(
             Map<String, Node> located,
             Map<String, Map<TopicPartition, CommittedOffset>> commits,
@@ -325,7 +325,7 @@ final class OffsetTransactions {
         }
     }
 
-    /** Returns the groups that had an unknown error. */
+    /** Returns the groups whose batch may have been too large. */
     private Set<String> send(
             Map<String, Node> located,
             Map<String, Map<TopicPartition, CommittedOffset>> commits,
@@ -333,7 +333,7 @@ final class OffsetTransactions {
             Map<String, CommitRefusal> refused) {
         Map<String, Node> coordinators = new HashMap<>(located);
         Map<String, Map<String, Errors>> topics = new HashMap<>();
-        Set<String> unknown = new HashSet<>();
+        Set<String> oversized = new HashSet<>();
         Map<String, Errors> failed = retry(located.keySet(), RETRY_IN_TRANSACTION_MS, pending -> {
             Map<String, Errors> errors = new HashMap<>();
             if (coordinators.isEmpty()) {
@@ -361,8 +361,8 @@ final class OffsetTransactions {
                             .forEach((topic, error) -> topics.computeIfAbsent(group, name -> new HashMap<>())
                                     .put(topic, error));
                 }
-                if (found.contains(Errors.UNKNOWN_SERVER_ERROR)) {
-                    unknown.add(group);
+                if (found.stream().anyMatch(CommitErrors::mayBeTooLarge)) {
+                    oversized.add(group);
                 }
                 errors.merge(group, worst(found), (one, other) -> worst(List.of(one, other)));
             });
@@ -374,8 +374,8 @@ final class OffsetTransactions {
                     group,
                     rejected == null ? CommitErrors.refusal(group, error) : CommitErrors.refusal(group, rejected));
         });
-        unknown.retainAll(failed.keySet());
-        return unknown;
+        oversized.retainAll(failed.keySet());
+        return oversized;
     }
 
     private static Map<String, Errors> errors(TxnOffsetCommitResponse response) {

@@ -57,8 +57,8 @@ class OffsetTransactionsTest {
         Runnable beforeAdd = () -> {};
         Errors addError = Errors.NONE;
         boolean completing;
-        /** As in Kafka, a larger batch is an unknown error. */
         int maxBatchBytes = 1 << 20;
+        Errors tooLarge = Errors.UNKNOWN_SERVER_ERROR;
 
         final Set<String> offsets = new HashSet<>();
         Predicate<AbstractRequest> lost = request -> false;
@@ -106,7 +106,7 @@ class OffsetTransactionsTest {
                                 + one.getKey().topic().length()
                                 + one.getValue().metadata.length())
                         .sum();
-                Errors error = bytes > maxBatchBytes ? Errors.UNKNOWN_SERVER_ERROR : commit(broker, group);
+                Errors error = bytes > maxBatchBytes ? tooLarge : commit(broker, group);
                 Map<TopicPartition, Errors> errors = new HashMap<>();
                 commit.offsets().keySet().forEach(partition -> errors.put(partition, error));
                 if (error == Errors.NONE) {
@@ -231,9 +231,16 @@ class OffsetTransactionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"280, 4000, 1048576", "30000, 0, 1048576", "280, 4000, 100000", "280, 4000, 10000"})
-    void aWideGroupIsCommittedInOneTransaction(int partitions, int metadataBytes, int maxBatchBytes) {
+    @CsvSource({
+        "280, 4000, 1048576, UNKNOWN_SERVER_ERROR",
+        "30000, 0, 1048576, UNKNOWN_SERVER_ERROR",
+        "280, 4000, 100000, UNKNOWN_SERVER_ERROR",
+        "280, 4000, 10000, UNKNOWN_SERVER_ERROR",
+        "280, 4000, 10000, INVALID_COMMIT_OFFSET_SIZE"
+    })
+    void aWideGroupIsCommittedInOneTransaction(int partitions, int metadataBytes, int maxBatchBytes, Errors tooLarge) {
         brokers.maxBatchBytes = maxBatchBytes;
+        brokers.tooLarge = tooLarge;
         assertThat(commitWide(1, partitions, metadataBytes)).isEmpty();
         assertThat(brokers.offsets).hasSize(partitions + 1);
         assertThat(brokers.requests).containsEntry(ApiKeys.END_TXN, 1);
@@ -246,8 +253,10 @@ class OffsetTransactionsTest {
         assertThat(brokers.requests).containsEntry(ApiKeys.END_TXN, 3);
     }
 
-    @Test
-    void anOffsetThatFitsNoBatchIsReportedWithItsCause() {
+    @ParameterizedTest
+    @CsvSource({"UNKNOWN_SERVER_ERROR", "INVALID_COMMIT_OFFSET_SIZE"})
+    void anOffsetThatFitsNoBatchIsReportedWithItsCause(Errors tooLarge) {
+        brokers.tooLarge = tooLarge;
         brokers.maxBatchBytes = 1_000;
         Map<String, CommitRefusal> refused = commitWide(1, 3, 4_000);
         assertThat(refused).containsOnlyKeys("wide0");
