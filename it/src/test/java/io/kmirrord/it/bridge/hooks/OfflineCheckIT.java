@@ -54,7 +54,8 @@ final class OfflineCheckIT {
                 .contains("broker:  " + version)
                 .startsWith("linked:  yes")
                 .doesNotContain("untested", "optional hook");
-        assertThat(run.out().lines()).hasSizeLessThan(7);
+        assertThat(run.out().lines().filter(line -> !line.startsWith("warning: KAFKA-")))
+                .hasSizeLessThan(6);
         assertThat(run.out().contains("warning: KAFKA-20979"))
                 .as("releases that lose records")
                 .isEqualTo(KafkaVersion.parse(version).compareTo(new KafkaVersion(4, 3, 2)) < 0);
@@ -106,7 +107,7 @@ final class OfflineCheckIT {
                 "handleListTransactions");
         ToolRun run = check("check", libs.toString());
         assertThat(run.exitCode()).as(run.toString()).isZero();
-        assertThat(run.out().lines().filter(line -> line.startsWith("warning:")))
+        assertThat(run.out().lines().filter(line -> line.startsWith("warning:") && !line.startsWith("warning: KAFKA-")))
                 .satisfiesExactly(
                         line -> assertThat(line)
                                 .contains(
