@@ -12,8 +12,22 @@ import java.util.stream.Collectors;
  *
  * @param principal empty if the cluster does not authenticate its clients
  * @param created whether the grants script creates it as a SCRAM user
+ * @param keyStore the format of its client certificate and key
  */
-record Account(ClusterFacts cluster, Role role, String principal, boolean created) {
+record Account(ClusterFacts cluster, Role role, String principal, boolean created, KeyStoreType keyStore) {
+    /** The names are Kafka's. */
+    enum KeyStoreType {
+        PEM("pem"),
+        PKCS12("p12"),
+        JKS("jks");
+
+        private final String extension;
+
+        KeyStoreType(String extension) {
+            this.extension = extension;
+        }
+    }
+
     static final List<Role> ROLES = List.of(Role.DAEMON, Role.MIRROR, Role.OPERATOR, Role.RECOVERY);
 
     /**
@@ -42,12 +56,13 @@ record Account(ClusterFacts cluster, Role role, String principal, boolean create
         }
         return roles.stream()
                 .map(role -> options.principal(cluster.name(), role)
-                        .map(principal -> new Account(cluster, role, principal, false))
+                        .map(principal -> new Account(cluster, role, principal, false, KeyStoreType.PEM))
                         .orElseGet(() -> new Account(
                                 cluster,
                                 role,
                                 security.isScram() ? "User:" + options.userPrefix() + defaultUser(role) : "",
-                                security.isScram())))
+                                security.isScram(),
+                                KeyStoreType.PEM)))
                 .toList();
     }
 
@@ -67,6 +82,15 @@ record Account(ClusterFacts cluster, Role role, String principal, boolean create
     /** Returns the name of one of its files, such as {@code east-operator.pem}. */
     String file(String extension) {
         return cluster.name() + "-" + word(role) + "." + extension;
+    }
+
+    /** Returns the name of the file with its client certificate and key. */
+    String keyFile() {
+        return file(keyStore.extension);
+    }
+
+    Account with(KeyStoreType type) {
+        return new Account(cluster, role, principal, created, type);
     }
 
     /** Returns its key in the file of passwords. */

@@ -4,7 +4,6 @@ package io.kmirrord.cli.setup;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.permission.Coverage;
 import io.kmirrord.statemachine.permission.Resource;
-import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.permission.Scope;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.MirrorSettings;
@@ -107,11 +106,16 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, BrokerC
                     cluster.name()
                             + " has an authorizer, but this listener does not authenticate, so no ACLs are generated. If User:ANONYMOUS lacks permissions, use another listener.");
         }
-        if (!security.verifiesHosts()
-                && site.accounts(cluster).stream().anyMatch(account -> account.role() == Role.MIRROR)) {
+        if (!security.verifiesHosts()) {
+            notes.add("A certificate of " + cluster.name()
+                    + " lacks its broker's advertised name, so the generated files disable host name verification, as your"
+                    + " client file does. Any holder of a certificate from the same authority can then pose as a broker."
+                    + " After you have replaced the certificates, run setup again.");
+        }
+        if (security.shared().containsKey(ClientSecurity.AUDIENCE)) {
             notes.add(
-                    "The client file of " + cluster.name()
-                            + " disables host name verification, which a source profile cannot. Each broker's certificate must contain its advertised name.");
+                    "Kafka's login handler sends the OAuth audience for " + cluster.name()
+                            + " in the token URL. If the endpoint ignores it there, make it the default audience of the clients.");
         }
         if (security.exposesCredentials()) {
             notes.add("Clients send their credentials for " + cluster.name()
@@ -165,13 +169,16 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, BrokerC
         return steps;
     }
 
+    private Credentials credentials(Account account) {
+        return new Credentials(account, Layout.real(layout.secrets()).toString(), passwords);
+    }
+
     private List<String> missingCredentials() {
         Set<String> missing = new LinkedHashSet<>();
         for (Account account : site.accounts()) {
-            if (account.cluster().security().usesPassword()
-                    && passwords.of(account).isEmpty()) {
-                missing.add(layout.secrets().resolve(Passwords.FILE) + ": the value of " + account.passwordKey());
-            }
+            credentials(account)
+                    .missingPasswords()
+                    .forEach(key -> missing.add(layout.secrets().resolve(Passwords.FILE) + ": the value of " + key));
             Credentials.supplied(account).forEach((name, content) -> {
                 Path file = layout.secrets().resolve(site.folder(account) + name);
                 if (Files.notExists(file)) {
@@ -220,8 +227,7 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, BrokerC
         List<SetupReport.Step> steps = new ArrayList<>();
         String urls = site.accounts().stream()
                 .filter(account -> site.folder(account).isEmpty())
-                .map(account ->
-                        new Credentials(account, Layout.real(layout.secrets()).toString()).client())
+                .map(account -> credentials(account).client())
                 .flatMap(client -> Stream.ofNullable(client.get(ClientSecurity.TOKEN_URL)))
                 .distinct()
                 .collect(Collectors.joining(","));

@@ -6,9 +6,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.security.JaasContext;
@@ -19,8 +23,8 @@ import org.apache.kafka.common.security.JaasContext;
  * @param mechanism empty without SASL
  * @param authorities the trusted certificates as PEM text; empty for those of the JVM
  * @param certificates whether clients present a certificate
- * @param verifiesHosts whether the administrator's client verifies the brokers' host names
- * @param shared client properties of TLS and the mechanism, such as the token endpoint
+ * @param verifiesHosts whether clients verify the brokers' host names
+ * @param shared the settings of TLS and the mechanism, such as the token endpoint, by their keys in a source profile
  */
 record ClientSecurity(
         String protocol,
@@ -30,10 +34,20 @@ record ClientSecurity(
         boolean verifiesHosts,
         Map<String, String> shared) {
     static final String TOKEN_URL = SaslConfigs.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL;
+    static final String AUDIENCE = "sasl.oauthbearer.audience";
+    static final String EXTENSION = "sasl.oauthbearer.extension.";
+    static final String TOKEN_TRUST = "sasl.oauthbearer.token.endpoint.truststore.";
+    /** The token endpoint's trusted certificates as PEM text, which a profile has in a file. */
+    static final String TOKEN_AUTHORITIES = TOKEN_TRUST + "certificates";
+
     static final String OAUTH = "OAUTHBEARER";
     static final String KERBEROS = "GSSAPI";
 
     private static final List<String> MECHANISMS = List.of("SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN", OAUTH, KERBEROS);
+
+    /** The parameters of a token URL that select the token. Any other could be a credential. */
+    private static final Pattern PUBLIC_PARAMETER =
+            Pattern.compile("(audience|resource|scope|grant_type|tenant|realm|api-version|p)=.*");
 
     ClientSecurity {
         shared = Map.copyOf(shared);
@@ -65,6 +79,11 @@ record ClientSecurity(
             shared.put(
                     SaslConfigs.SASL_OAUTHBEARER_SCOPE,
                     value(config, SaslConfigs.SASL_OAUTHBEARER_SCOPE, "scope", "oauth.scope"));
+            shared.putAll(oauthOptions(
+                    jaas(config), !shared.getOrDefault(TOKEN_URL, "").isEmpty()));
+            if (config.getBoolean(SaslConfigs.SASL_OAUTHBEARER_HEADER_URLENCODE)) {
+                shared.put(SaslConfigs.SASL_OAUTHBEARER_HEADER_URLENCODE, "true");
+            }
         } else if (mechanism.equals(KERBEROS)) {
             String service = value(config, SaslConfigs.SASL_KERBEROS_SERVICE_NAME, "serviceName");
             shared.put(SaslConfigs.SASL_KERBEROS_SERVICE_NAME, service.isEmpty() ? "kafka" : service);
@@ -81,14 +100,38 @@ record ClientSecurity(
                 shared);
     }
 
-    /** Returns a property, or else the first of some JAAS options that is set; empty if none is. */
-    private static String value(AdminClientConfig config, String key, String... options) {
-        Map<String, ?> jaas = config.getPassword(SaslConfigs.SASL_JAAS_CONFIG) == null
+    private static Map<String, ?> jaas(AdminClientConfig config) {
+        return config.getPassword(SaslConfigs.SASL_JAAS_CONFIG) == null
                 ? Map.of()
                 : JaasContext.loadClientContext(config.values())
                         .configurationEntries()
-                        .get(0)
+                        .getFirst()
                         .getOptions();
+    }
+
+    /** Reads the JAAS options of Kafka's login handler, and those of Strimzi's, which have the prefix {@code oauth.}. */
+    private static Map<String, String> oauthOptions(Map<String, ?> jaas, boolean endpoint) {
+        Map<String, String> shared = new TreeMap<>();
+        Map<String, String> trust = new TreeMap<>();
+        jaas.forEach((option, value) -> {
+            String name = option.replaceFirst("^oauth[.]", "");
+            if (name.matches("(extension_|sasl[.]extension[.]).+")) {
+                shared.put(name.replaceFirst("extension_|sasl[.]extension[.]", EXTENSION), value.toString());
+            } else if (endpoint && name.equals("audience")) {
+                shared.put(AUDIENCE, value.toString());
+            } else if (endpoint && name.startsWith("ssl.truststore.")) {
+                trust.put(name, value.toString());
+            }
+        });
+        shared.put(
+                TOKEN_AUTHORITIES,
+                TrustStore.pem(new AbstractConfig(new ConfigDef().withClientSslSupport(), trust, false)));
+        return shared;
+    }
+
+    /** Returns a property, or else the first of some JAAS options that is set; empty if none is. */
+    private static String value(AdminClientConfig config, String key, String... options) {
+        Map<String, ?> jaas = jaas(config);
         return Stream.concat(
                         Stream.ofNullable(config.getString(key)),
                         Stream.of(options).flatMap(option -> Stream.ofNullable(jaas.get(option))))
@@ -97,11 +140,18 @@ record ClientSecurity(
                 .orElse("");
     }
 
-    /** Omits the user and the query, which can hold credentials. A file URL names the administrator's own token. */
+    /** Omits the parts that can hold credentials. A file URL names the administrator's own token. */
     private static String tokenEndpoint(String url) {
-        return url.matches("https?://.*")
-                ? url.replaceFirst("^(https?://)[^?#]*@", "$1").replaceFirst("[?#].*", "")
-                : "";
+        if (!url.matches("https?://.*")) {
+            return "";
+        }
+        String[] parts = url.replaceFirst("^(https?://)[^?#]*@", "$1")
+                .replaceFirst("#.*", "")
+                .split("[?]", 2);
+        String query = Stream.of((parts.length == 2 ? parts[1] : "").split("&", -1))
+                .filter(PUBLIC_PARAMETER.asMatchPredicate())
+                .collect(Collectors.joining("&"));
+        return parts[0] + (query.isEmpty() ? "" : "?" + query);
     }
 
     /** Returns the JVM option without which Kafka's clients reject these token URLs, which are separated by commas. */

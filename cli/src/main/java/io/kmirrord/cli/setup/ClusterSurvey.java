@@ -13,6 +13,7 @@ import io.kmirrord.statetopic.kafka.ClusterBrokers;
 import io.kmirrord.statetopic.kafka.Login;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,13 +22,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
@@ -38,6 +42,8 @@ record ClusterSurvey(AdminSession session) {
     private static final int MOST_ADDRESSES = 5;
     private static final long FLOOR_BYTES = 10L << 30;
     private static final int FLOOR_DIVISOR = 20;
+    /** The JDK has no public exception type for it. */
+    private static final Pattern NAME_MISMATCH = Pattern.compile("No subject alternative|No name matching");
 
     /**
      * Reads a cluster.
@@ -65,17 +71,18 @@ record ClusterSurvey(AdminSession session) {
         List<Node> nodes = session.await(cluster.nodes(), "listing brokers").stream()
                 .sorted(Comparator.comparingInt(Node::id))
                 .toList();
-        ClientSecurity security = ClientSecurity.of(config.clientProperties());
+        String addresses = nodes.stream()
+                .limit(MOST_ADDRESSES)
+                .map(node -> Utils.formatAddress(node.host(), node.port()))
+                .collect(Collectors.joining(","));
+        ClientSecurity security = security(config, nodes, addresses);
         ClusterBrokers brokers = new AdminBrokers(() -> CompletableFuture.completedFuture(admin));
         Map<String, FeatureLevel> features =
                 optional(brokers.features(), "reading features").orElse(Map.of());
         return new ClusterFacts(
                 name,
                 String.valueOf(session.await(cluster.clusterId(), "reading the cluster id")),
-                nodes.stream()
-                        .limit(MOST_ADDRESSES)
-                        .map(node -> Utils.formatAddress(node.host(), node.port()))
-                        .collect(Collectors.joining(",")),
+                addresses,
                 config.stateTopic(),
                 config.progressTopic(),
                 security,
@@ -96,6 +103,27 @@ record ClusterSurvey(AdminSession session) {
                 security.isScram() ? users() : Set.of(),
                 session.await(admin.listTopics().names(), "listing topics"),
                 lowDisks(nodes));
+    }
+
+    /** Many client files switch off the verification of host names without need, so it stays off only if a broker fails it. */
+    private static ClientSecurity security(StateTopicConfig config, List<Node> nodes, String addresses) {
+        ClientSecurity given = ClientSecurity.of(config.clientProperties());
+        if (given.verifiesHosts()) {
+            return given;
+        }
+        Map<String, Object> verifying = new HashMap<>(config.clientProperties());
+        verifying.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, addresses);
+        verifying.remove(SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG);
+        try (AdminSession trial = AdminSession.open(new StateTopicConfig(
+                verifying, config.stateTopic(), config.progressTopic(), config.timeout(), config.memory()))) {
+            new ClusterSurvey(trial).versions(nodes, Map.of());
+            return ClientSecurity.of(verifying);
+        } catch (CliException e) {
+            if (!NAME_MISMATCH.matcher(String.valueOf(e.getMessage())).find()) {
+                throw e;
+            }
+            return given;
+        }
     }
 
     /** Requests the version from each broker, because they differ during a rolling upgrade. */

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -11,14 +14,15 @@ import java.util.TreeMap;
  *
  * @param dir the absolute directory of the account's files, on the host that uses them
  */
-record Credentials(Account account, String dir) {
+record Credentials(Account account, String dir, Passwords passwords) {
     private static final String MODULES = "org.apache.kafka.common.security.";
     private static final String CLIENT_ID = "sasl.oauthbearer.client.credentials.client.id";
     private static final String CLIENT_SECRET = "sasl.oauthbearer.client.credentials.client.secret";
 
-    static final String PASSWORD = "password";
+    private static final String STORE_PASSWORD = "ssl.keystore.password";
+    private static final String KEY_PASSWORD = "ssl.key.password";
 
-    private static final String KEY = "pem";
+    private static final String PASSWORD = "password";
     private static final String KEYTAB = "keytab";
     private static final String TOKEN = "token";
 
@@ -27,7 +31,9 @@ record Credentials(Account account, String dir) {
         ClientSecurity security = account.cluster().security();
         Map<String, String> files = new LinkedHashMap<>();
         if (security.certificates()) {
-            files.put(account.file(KEY), "the unencrypted PKCS#8 key and the certificate chain");
+            files.put(
+                    account.keyFile(),
+                    "the PKCS#8 key and the certificate chain, or instead a key store with the extension .p12 or .jks,");
         }
         if (security.mechanism().equals(ClientSecurity.KERBEROS)) {
             files.put(account.file(KEYTAB), "the keytab");
@@ -37,8 +43,64 @@ record Credentials(Account account, String dir) {
         return files;
     }
 
-    static String authoritiesFile(ClusterFacts cluster) {
+    private static String authoritiesFile(ClusterFacts cluster) {
         return cluster.name() + "-ca.pem";
+    }
+
+    private static String tokenAuthoritiesFile(ClusterFacts cluster) {
+        return cluster.name() + "-token-ca.pem";
+    }
+
+    /** Returns the certificates that the clients of a cluster trust, by the names of their files. */
+    static Map<String, String> authorities(ClusterFacts cluster) {
+        Map<String, String> files = new TreeMap<>();
+        files.put(authoritiesFile(cluster), cluster.security().authorities());
+        files.put(
+                tokenAuthoritiesFile(cluster),
+                cluster.security().shared().getOrDefault(ClientSecurity.TOKEN_AUTHORITIES, ""));
+        files.values().removeIf(String::isEmpty);
+        return files;
+    }
+
+    static boolean hasStorePassword(Account account) {
+        return account.cluster().security().certificates() && account.keyStore() != Account.KeyStoreType.PEM;
+    }
+
+    /** Returns the keys in the file of passwords that the account uses, by the extension of the file in which a profile has each. */
+    private Map<String, String> passwordKeys() {
+        Map<String, String> keys = new LinkedHashMap<>();
+        if (security().usesPassword()) {
+            keys.put(PASSWORD, account.passwordKey());
+        }
+        if (hasStorePassword(account)) {
+            keys.put(STORE_PASSWORD, account.keyFile());
+        }
+        String ofKey = account.keyFile() + ".key";
+        if (security().certificates() && passwords.of(ofKey).isPresent()) {
+            keys.put(KEY_PASSWORD, ofKey);
+        }
+        return keys;
+    }
+
+    /** Returns the keys in the file of passwords that the operator must still fill in. */
+    List<String> missingPasswords() {
+        return passwordKeys().values().stream()
+                .filter(key -> passwords.of(key).isEmpty())
+                .toList();
+    }
+
+    /** Returns the names of the password files that a profile names. */
+    List<String> passwordFileNames() {
+        return passwordKeys().keySet().stream().map(account::file).toList();
+    }
+
+    /** Returns the contents of those files whose passwords are known, by their names. */
+    Map<String, String> passwordFiles() {
+        Map<String, String> files = new LinkedHashMap<>();
+        passwordKeys()
+                .forEach((extension, key) ->
+                        passwords.of(key).ifPresent(password -> files.put(account.file(extension), password + "\n")));
+        return files;
     }
 
     private ClientSecurity security() {
@@ -58,8 +120,8 @@ record Credentials(Account account, String dir) {
             properties.put("ssl.truststore.location", dir + "/" + authoritiesFile(account.cluster()));
         }
         if (security().certificates()) {
-            properties.put("ssl.keystore.type", "PEM");
-            properties.put("ssl.keystore.location", path(KEY));
+            properties.put("ssl.keystore.type", account.keyStore().name());
+            properties.put("ssl.keystore.location", dir + "/" + account.keyFile());
         }
         if (!security().mechanism().isEmpty()) {
             properties.put("sasl.mechanism", security().mechanism());
@@ -80,7 +142,7 @@ record Credentials(Account account, String dir) {
                     "com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true storeKey=true keyTab="
                             + quoted(path(KEYTAB)) + " principal=" + quoted(account.user()) + ";");
         } else if (security().mechanism().equals(ClientSecurity.OAUTH)) {
-            properties.put("sasl.jaas.config", MODULES + "oauthbearer.OAuthBearerLoginModule required;");
+            moveToJaas(properties);
             properties.put(
                     "sasl.login.callback.handler.class", MODULES + "oauthbearer.OAuthBearerLoginCallbackHandler");
             if (security().usesPassword()) {
@@ -93,8 +155,42 @@ record Credentials(Account account, String dir) {
         return properties;
     }
 
-    /** Returns the properties of Kafka's clients that contain the password. */
-    Map<String, String> secret(String password) {
+    /** Replaces the OAuth settings that only a profile has by their forms for Kafka's login handler. */
+    private static void moveToJaas(Map<String, String> properties) {
+        StringBuilder jaas = new StringBuilder(MODULES + "oauthbearer.OAuthBearerLoginModule required");
+        properties.forEach((key, value) -> {
+            if (key.startsWith(ClientSecurity.EXTENSION)) {
+                jaas.append(" extension_" + key.substring(ClientSecurity.EXTENSION.length()) + "=" + quoted(value));
+            }
+        });
+        properties.keySet().removeIf(key -> key.startsWith(ClientSecurity.EXTENSION));
+        String authorities = properties.remove(ClientSecurity.TOKEN_AUTHORITIES);
+        if (authorities != null) {
+            jaas.append(" ssl.truststore.type=\"PEM\" ssl.truststore.certificates=" + quoted(authorities));
+        }
+        properties.put("sasl.jaas.config", jaas + ";");
+        String audience = properties.remove(ClientSecurity.AUDIENCE);
+        if (audience != null) {
+            // The handler cannot add a parameter to the body of its request.
+            properties.computeIfPresent(
+                    ClientSecurity.TOKEN_URL,
+                    (_, url) -> url + (url.contains("?") ? "&" : "?") + "audience="
+                            + URLEncoder.encode(audience, StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Returns the properties of Kafka's clients that contain a password, as far as the passwords are known. */
+    Map<String, String> secret() {
+        Map<String, String> properties = new LinkedHashMap<>();
+        passwordKeys()
+                .forEach((use, key) -> passwords
+                        .of(key)
+                        .ifPresent(password ->
+                                properties.putAll(use.equals(PASSWORD) ? login(password) : Map.of(use, password))));
+        return properties;
+    }
+
+    private Map<String, String> login(String password) {
         if (security().mechanism().equals(ClientSecurity.OAUTH)) {
             return Map.of(CLIENT_SECRET, password);
         }
@@ -122,6 +218,16 @@ record Credentials(Account account, String dir) {
             properties.put("sasl.username", account.user());
             properties.put("sasl.password.file", path(PASSWORD));
         }
+        if (properties.remove(ClientSecurity.TOKEN_AUTHORITIES) != null) {
+            properties.put(
+                    ClientSecurity.TOKEN_TRUST + "location", dir + "/" + tokenAuthoritiesFile(account.cluster()));
+        }
+        passwordKeys().keySet().stream()
+                .filter(key -> !key.equals(PASSWORD))
+                .forEach(key -> properties.put(key + ".file", path(key)));
+        if (!security().verifiesHosts()) {
+            properties.put("unverified.hostnames.allowed", "true");
+        }
         if (security().exposesCredentials()) {
             properties.put("unencrypted.credentials.allowed", "true");
         }
@@ -129,6 +235,6 @@ record Credentials(Account account, String dir) {
     }
 
     private static String quoted(String text) {
-        return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
+        return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + "\"";
     }
 }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Writes the settings of a cluster's daemons and bridges, and the script that installs them on a node. Pure. */
-record NodeFiles(Site site, ClusterFacts cluster, Layout layout) {
+record NodeFiles(Site site, ClusterFacts cluster, Layout layout, Passwords passwords) {
     static final String SCRIPT = "install.sh";
 
     /** The secret part of the daemon's settings, which the script appends to the rest. */
@@ -98,11 +98,11 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout) {
     }
 
     private Credentials daemon() {
-        return new Credentials(site.account(cluster, Role.DAEMON), etc() + "/secrets");
+        return new Credentials(site.account(cluster, Role.DAEMON), etc() + "/secrets", passwords);
     }
 
     private Credentials mirror() {
-        return new Credentials(site.account(site.peerOf(cluster), Role.MIRROR), etc() + "/secrets");
+        return new Credentials(site.account(site.peerOf(cluster), Role.MIRROR), etc() + "/secrets", passwords);
     }
 
     private String marker() {
@@ -116,29 +116,29 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout) {
         files.put("main.properties", settings());
         files.put("bridge.properties", bridge());
         files.put(profileFile(), profile());
-        trusted()
-                .forEach(one -> files.put(
-                        Credentials.authoritiesFile(one), one.security().authorities()));
+        files.putAll(trusted());
         files.put(SCRIPT, script());
         return files;
     }
 
     /** Returns the secret files whose passwords are known, by their paths in the cluster's directory of secrets. */
-    Map<String, String> secrets(Passwords passwords) {
+    Map<String, String> secrets() {
         Map<String, String> files = new LinkedHashMap<>();
-        passwords
-                .of(daemon().account())
-                .ifPresent(password -> files.put(CREDENTIALS, PropertyText.of("kafka.", daemon().secret(password))));
-        passwords
-                .of(mirror().account())
-                .ifPresent(password -> files.put(mirror().account().file(Credentials.PASSWORD), password + "\n"));
+        if (daemonHasPassword() && daemon().missingPasswords().isEmpty()) {
+            files.put(CREDENTIALS, PropertyText.of("kafka.", daemon().secret()));
+        }
+        files.putAll(mirror().passwordFiles());
         return files;
     }
 
-    private List<ClusterFacts> trusted() {
-        return site.clusters().stream()
-                .filter(one -> !one.security().authorities().isEmpty())
-                .toList();
+    private boolean daemonHasPassword() {
+        return !daemon().passwordFileNames().isEmpty();
+    }
+
+    private Map<String, String> trusted() {
+        Map<String, String> files = new LinkedHashMap<>();
+        site.clusters().forEach(one -> files.putAll(Credentials.authorities(one)));
+        return files;
     }
 
     private String profileFile() {
@@ -155,7 +155,7 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout) {
         }
         settings.putAll(topicNames(cluster));
         return marker() + " All settings: docs/reference/daemon-settings.md\n"
-                + (cluster.security().usesPassword()
+                + (daemonHasPassword()
                         ? "# " + SCRIPT + " appends the daemons' password from the directory of secrets.\n"
                         : "")
                 + PropertyText.of("", settings)
@@ -195,13 +195,11 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout) {
 
     private String script() {
         boolean archives = site.options().archives();
-        boolean password = cluster.security().usesPassword();
+        boolean password = daemonHasPassword();
         List<String> secrets =
                 new ArrayList<>(Credentials.supplied(daemon().account()).keySet());
         secrets.addAll(Credentials.supplied(mirror().account()).keySet());
-        if (site.peerOf(cluster).security().usesPassword()) {
-            secrets.add(mirror().account().file(Credentials.PASSWORD));
-        }
+        secrets.addAll(mirror().passwordFileNames());
         String from = "\"$secrets/" + cluster.name() + "/";
         StringBuilder text = new StringBuilder(START.formatted(cluster.name(), archives ? "KAFKA_USER" : "KAFKA_UNIT"))
                 .append(password || !secrets.isEmpty() ? "\n" + layout.secretsVariable() : "\n")
@@ -214,7 +212,7 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout) {
                 .append(archives ? PREPARE_ARCHIVES : PREPARE_PACKAGES);
         text.append("\n# A dedicated controller has no daemon.\nif [ -x \"$daemon\" ]; then\n")
                 .append("    install -d -m 0750 -g kmirrord \"$etc/sources\" \"$etc/secrets\"\n");
-        trusted().forEach(one -> text.append(copy("\"$here/" + Credentials.authoritiesFile(one) + "\"", "secrets/")));
+        trusted().keySet().forEach(file -> text.append(copy("\"$here/" + file + "\"", "secrets/")));
         Optional.ofNullable(daemon().client().get(ClientSecurity.TOKEN_URL))
                 .map(url -> Commands.word(ClientSecurity.allowing(url)))
                 .ifPresent(option -> text.append(

@@ -3,12 +3,15 @@ package io.kmirrord.cli.setup;
 
 import io.kmirrord.bridge.files.OperatorFiles;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.ClientFiles;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The file of all passwords, from which the other secret files derive. A rerun only appends to it. For one thread. */
 final class Passwords {
@@ -16,17 +19,30 @@ final class Passwords {
 
     private static final String HEADER = """
             # The password or OAuth client secret of each CLUSTER.USER. `mirrorctl setup` never changes a line.
+            # The key FILE holds the password of that key store, and FILE.key that of its key. Write values as in Kafka's client files.
             # After you have filled in or changed a value, run it again to update the other files.
             """;
     private static final int RANDOM_BYTES = 24;
 
     private final Map<String, String> values;
-    private final StringBuilder text;
+    private final String stored;
+    private final StringBuilder added = new StringBuilder();
 
-    /** @param stored the file's content; empty if there is no file */
-    Passwords(String stored) throws IOException {
-        values = new HashMap<>(OperatorFiles.properties(stored));
-        text = new StringBuilder(stored);
+    private Passwords(Map<String, String> values, String stored) {
+        this.values = values;
+        this.stored = stored;
+    }
+
+    /** Reads the file of a directory, if it has one. */
+    static Passwords read(Path secrets) throws IOException {
+        Path file = secrets.resolve(FILE);
+        if (Files.notExists(file)) {
+            return new Passwords(new TreeMap<>(), "");
+        }
+        Map<String, String> values = ClientFiles.read(file);
+        String text = OperatorFiles.text(file);
+        // The file is written as UTF-8, which would change the value of other bytes.
+        return new Passwords(values, ClientFiles.isAscii(text) ? text : HEADER + PropertyText.of("", values));
     }
 
     /**
@@ -51,17 +67,35 @@ final class Passwords {
         byte[] random = new byte[RANDOM_BYTES];
         new SecureRandom().nextBytes(random);
         String password = account.created() ? HexFormat.of().formatHex(random) : "";
-        values.put(account.passwordKey(), password);
-        text.append(text.isEmpty() ? HEADER : text.charAt(text.length() - 1) == '\n' ? "" : "\n")
-                .append(PropertyText.line(account.passwordKey(), password));
+        append(account.passwordKey(), password);
+    }
+
+    /** Adds a line for the password of a key store that needs one, for the operator to fill in. */
+    void addKeyStore(Account account) {
+        if (Credentials.hasStorePassword(account) && !values.containsKey(account.keyFile())) {
+            append(account.keyFile(), "");
+        }
+    }
+
+    private void append(String key, String password) {
+        values.put(key, password);
+        added.append(PropertyText.line(key, password));
     }
 
     Optional<String> of(Account account) {
-        return Optional.ofNullable(values.get(account.passwordKey())).filter(password -> !password.isEmpty());
+        return of(account.passwordKey());
     }
 
-    /** Returns the file's new content; empty if no account has a password. */
+    Optional<String> of(String key) {
+        return Optional.ofNullable(values.get(key)).filter(password -> !password.isEmpty());
+    }
+
+    boolean hasAdditions() {
+        return !added.isEmpty();
+    }
+
+    /** Returns the file's new content. */
     String text() {
-        return text.toString();
+        return (stored.isEmpty() ? HEADER : stored.endsWith("\n") ? stored : stored + "\n") + added;
     }
 }

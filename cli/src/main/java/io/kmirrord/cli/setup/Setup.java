@@ -71,12 +71,13 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
         GeneratedDirectory secrets = new GeneratedDirectory(layout.secrets(), true);
         try {
             Site checked = Site.of(options, destination, source);
-            String stored = secrets.read(Passwords.FILE);
-            Passwords passwords = new Passwords(stored);
+            Passwords passwords = Passwords.read(layout.secrets());
             checked.accounts().forEach(passwords::add);
             Site site = offsetGap(out)
                     .map(gap -> Site.of(options.with(OffsetGaps.SETTING, gap), destination, source))
-                    .orElse(checked);
+                    .orElse(checked)
+                    .withKeyStores(layout.secrets());
+            site.accounts().forEach(passwords::addKeyStore);
 
             Map<String, BrokerChanges> brokers = new TreeMap<>();
             for (ClusterFacts cluster : site.installed()) {
@@ -95,7 +96,7 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
                     "README.md",
                     SetupReport.readme("Mirror " + source.name() + " to " + destination.name(), notes, steps));
 
-            if (!passwords.text().equals(stored)) {
+            if (passwords.hasAdditions()) {
                 secrets.replace(Passwords.FILE, passwords.text());
             }
             for (Account account : site.accounts()) {

@@ -11,6 +11,8 @@ import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.permission.Scope;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statetopic.ApplicationAcls;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +104,21 @@ record Site(SetupOptions options, ClusterFacts destination, ClusterFacts source,
     private static boolean coversAny(Resource acl, NavigableSet<String> topics) {
         String first = topics.ceiling(acl.isWildcard() ? "" : acl.name());
         return first != null && acl.covers(Resource.literal(Resource.Type.TOPIC, first));
+    }
+
+    /** Returns this site with the type of key store that the operator has supplied for each account. */
+    Site withKeyStores(Path secrets) {
+        return new Site(
+                options,
+                destination,
+                source,
+                accounts.stream()
+                        .map(account -> Stream.of(Account.KeyStoreType.values())
+                                .map(account::with)
+                                .filter(one -> Files.exists(secrets.resolve(folder(one) + one.keyFile())))
+                                .findFirst()
+                                .orElse(account))
+                        .toList());
     }
 
     List<ClusterFacts> clusters() {

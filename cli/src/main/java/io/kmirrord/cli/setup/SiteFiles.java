@@ -32,7 +32,7 @@ record SiteFiles(Site site, Layout layout, Passwords passwords, Map<String, Brok
                     .ifPresent(script -> files.put(cluster.name() + "/" + GrantsScript.FILE, script));
         }
         for (ClusterFacts cluster : site.installed()) {
-            new NodeFiles(site, cluster, layout)
+            new NodeFiles(site, cluster, layout, passwords)
                     .files()
                     .forEach((path, text) -> files.put(cluster.name() + "/" + path, text));
         }
@@ -44,8 +44,8 @@ record SiteFiles(Site site, Layout layout, Passwords passwords, Map<String, Brok
     Map<String, String> secrets() {
         Map<String, String> files = new LinkedHashMap<>();
         for (ClusterFacts cluster : site.installed()) {
-            new NodeFiles(site, cluster, layout)
-                    .secrets(passwords)
+            new NodeFiles(site, cluster, layout, passwords)
+                    .secrets()
                     .forEach((path, text) -> files.put(cluster.name() + "/" + path, text));
         }
         for (Account account : site.accounts()) {
@@ -56,10 +56,12 @@ record SiteFiles(Site site, Layout layout, Passwords passwords, Map<String, Brok
                         account.file("scram"),
                         PropertyText.line(security.mechanism(), "password=" + password.orElseThrow()));
             }
+            Credentials credentials =
+                    new Credentials(account, Layout.real(layout.secrets()).toString(), passwords);
             if (site.folder(account).isEmpty()
                     && needsClientFile(account)
-                    && (password.isPresent() || !security.usesPassword())) {
-                files.put(account.file("properties"), clientFile(account, password));
+                    && credentials.missingPasswords().isEmpty()) {
+                files.put(account.file("properties"), clientFile(credentials));
             }
         }
         return files;
@@ -70,14 +72,13 @@ record SiteFiles(Site site, Layout layout, Passwords passwords, Map<String, Brok
     }
 
     /** Includes the trusted certificates, so that the file also works on another host. */
-    private String clientFile(Account account, Optional<String> password) {
-        Credentials credentials =
-                new Credentials(account, Layout.real(layout.secrets()).toString());
+    private static String clientFile(Credentials credentials) {
         Map<String, String> properties = credentials.client();
-        password.ifPresent(value -> properties.putAll(credentials.secret(value)));
+        properties.putAll(credentials.secret());
         if (properties.remove("ssl.truststore.location") != null) {
             properties.put(
-                    "ssl.truststore.certificates", account.cluster().security().authorities());
+                    "ssl.truststore.certificates",
+                    credentials.account().cluster().security().authorities());
         }
         return PropertyText.of("", properties);
     }

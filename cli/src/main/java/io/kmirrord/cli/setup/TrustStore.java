@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.config.types.Password;
 
@@ -32,7 +32,7 @@ final class TrustStore {
      *
      * @throws io.kmirrord.cli.io.CliException BAD_CLIENT_CONFIG
      */
-    static String pem(AdminClientConfig config) {
+    static String pem(AbstractConfig config) {
         Password inline = config.getPassword(SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG);
         String location = config.getString(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG);
         if (inline == null && location == null) {
@@ -54,8 +54,7 @@ final class TrustStore {
         }
     }
 
-    private static List<byte[]> ofFile(Path file, AdminClientConfig config)
-            throws IOException, GeneralSecurityException {
+    private static List<byte[]> ofFile(Path file, AbstractConfig config) throws IOException, GeneralSecurityException {
         String type = config.getString(SslConfigs.SSL_TRUSTSTORE_TYPE_CONFIG);
         if (type.equalsIgnoreCase("PEM")) {
             return ofText(OperatorFiles.text(file));
@@ -66,8 +65,10 @@ final class TrustStore {
             store.load(in, password == null ? null : password.value().toCharArray());
         }
         List<byte[]> certificates = new ArrayList<>();
-        for (String alias : new TreeSet<>(Collections.list(store.aliases()))) {
-            if (store.isCertificateEntry(alias)) {
+        List<String> aliases = Collections.list(store.aliases());
+        for (String alias : new TreeSet<>(aliases)) {
+            // Java also trusts the certificate of a key, which matters if that is a self-signed broker's.
+            if (store.isCertificateEntry(alias) || (aliases.size() == 1 && store.getCertificate(alias) != null)) {
                 certificates.add(store.getCertificate(alias).getEncoded());
             }
         }

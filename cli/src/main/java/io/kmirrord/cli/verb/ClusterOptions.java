@@ -3,6 +3,7 @@ package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.ClientFiles;
 import io.kmirrord.cli.io.OutputFormat;
 import io.kmirrord.statetopic.StateTopicConfig;
 import java.nio.file.Path;
@@ -178,7 +179,8 @@ public final class ClusterOptions {
      */
     StateTopicConfig destination(Map<String, String> environment) {
         var properties = new HashMap<String, Object>();
-        commandConfig(environment).ifPresent(file -> properties.putAll(PropertyFiles.read(file)));
+        commandConfig(environment)
+                .ifPresent(file -> properties.putAll(TextFiles.read(file, () -> ClientFiles.read(file))));
         bootstrap
                 .or(() -> properties.containsKey("bootstrap.servers")
                         ? Optional.empty()

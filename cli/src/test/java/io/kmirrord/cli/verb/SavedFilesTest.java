@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,17 @@ final class SavedFilesTest {
                         .destination(Map.of(ClusterOptions.CONFIG_VARIABLE, file))
                         .clientProperties())
                 .containsEntry("security.protocol", "SSL");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "+UTF-8", "ISO-8859-1", "windows-1252"})
+    void aCommandConfigHasThePasswordThatKafkasToolsRead(String form) throws IOException {
+        String file =
+                save("bootstrap.servers=a:1\nssl.key.password=pä\\u00df" + (form.startsWith("ISO") ? "" : "€"), form);
+        assertThat(new ClusterOptions()
+                        .destination(Map.of(ClusterOptions.CONFIG_VARIABLE, file))
+                        .clientProperties())
+                .containsEntry("ssl.key.password", Utils.loadProps(file).getProperty("ssl.key.password"));
     }
 
     @ParameterizedTest

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.kmirrord.bridge.files.OperatorFiles;
 import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.daemon.config.DaemonConfig;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.ToolRun;
@@ -167,9 +166,10 @@ final class SetupIT {
                         .untilAsserted(
                                 () -> assertThat(aclResources(admin)).containsOnly("billing-eu", "__mirror_state"));
                 try (ProfileClients clients = new ProfileClients(dir.resolve("node"));
-                        Admin mirror = RoutedClients.admin(
-                                clients.profile("west", installed("east/sources/west.properties", clients))
-                                        .kafkaClient())) {
+                        Admin mirror = RoutedClients.admin(clients.profile(
+                                        "west",
+                                        new GeneratedSite(dir).installed("east/sources/west.properties", clients))
+                                .kafkaClient())) {
                     await().atMost(SOON)
                             .untilAsserted(
                                     () -> assertThat(mirror.listTopics().names().get())
@@ -236,23 +236,6 @@ final class SetupIT {
                 option);
     }
 
-    /** Reads a generated file, and copies the files that it names as the installation script would. */
-    private Map<String, String> installed(String file, ProfileClients node) throws IOException {
-        Map<String, String> properties = new HashMap<>(
-                OperatorFiles.properties(Files.readString(dir.resolve("site").resolve(file))));
-        String cluster = file.substring(0, file.indexOf('/'));
-        for (Map.Entry<String, String> property : properties.entrySet()) {
-            if (property.getValue().startsWith("/etc/kmirrord/secrets/")) {
-                String name = Path.of(property.getValue()).getFileName().toString();
-                Path origin = dir.resolve(name.endsWith("-ca.pem") ? "site" : "site-secrets")
-                        .resolve(cluster)
-                        .resolve(name);
-                property.setValue(node.file(name, Files.readString(origin)));
-            }
-        }
-        return properties;
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"TLS", "PLAIN", "SCRAM-SHA-256", "OAUTHBEARER"})
     void existingPrincipalsAuthenticateWithTheGeneratedFiles(String mechanism) throws Exception {
@@ -287,29 +270,8 @@ final class SetupIT {
                     .as(second.err())
                     .contains("no cluster was changed")
                     .doesNotContain("Supply");
-            assertAllAuthenticate(clients);
+            new GeneratedSite(dir).assertAllAuthenticate(clients);
         }
-    }
-
-    private void assertAllAuthenticate(ProfileClients clients) throws Exception {
-        clients.requireLetIn(clients.profile("west", installed("east/sources/west.properties", clients)));
-        Map<String, String> daemon = installed("west/main.properties", clients);
-        Path credentials = dir.resolve("site-secrets/west/credentials.properties");
-        daemon.putAll(OperatorFiles.properties(Files.exists(credentials) ? Files.readString(credentials) : ""));
-        try (Admin admin =
-                RoutedClients.admin(DaemonConfig.of(daemon).destination().client())) {
-            assertThat(admin.describeCluster().nodes().get()).hasSize(1);
-        }
-        Console list = Console.in(
-                Map.of(
-                        "MIRRORCTL_CLUSTERS",
-                        dir.resolve("site/clusters.properties").toString()),
-                "--cluster",
-                "west",
-                "list");
-        assertThat(list.err())
-                .as("authenticated, but the state topic is missing or has an ACL")
-                .containsAnyOf("KM2010", "KM3001");
     }
 
     private static Map<String, Object> administrator(String mechanism, TokenServer tokens) {

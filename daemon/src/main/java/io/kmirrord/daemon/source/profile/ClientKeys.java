@@ -29,7 +29,7 @@ final class ClientKeys {
     /** At least a second. Other values, such as Kafka's -1, are ignored rather than rejected, because existing profiles can have them. */
     private static final Pattern IDLE_MS = Pattern.compile("[1-9][0-9]{3,11}");
 
-    private static final String HOSTNAMES = "ssl.endpoint.identification.algorithm";
+    static final String HOSTNAMES = "ssl.endpoint.identification.algorithm";
     private static final String HANDLER = "sasl.login.callback.handler.class";
     private static final String PROVIDERS = "config.providers";
 
@@ -91,8 +91,8 @@ final class ClientKeys {
     static String rejection(String key) {
         if (key.equals(HOSTNAMES)) {
             return key
-                    + " must be https: the daemon always verifies broker host names; remove the line, and ensure that each"
-                    + " broker certificate contains the advertised host name";
+                    + " must be https: the daemon always verifies broker host names, unless " + TlsKeys.UNVERIFIED
+                    + "=true; remove the line, and ensure that each broker certificate contains the advertised host name";
         } else if (key.startsWith(PROVIDERS)) {
             return key
                     + " is not supported: the daemon loads no class that a profile names; remove the line, and replace each"

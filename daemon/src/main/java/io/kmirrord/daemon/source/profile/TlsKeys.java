@@ -11,10 +11,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The settings {@code ssl.*} of a profile. The names of brokers are always checked against their certificates. */
+/** The settings {@code ssl.*} of a profile. The names of brokers are checked against their certificates, unless one key consents. */
 record TlsKeys(SettingsReader keys, NamedFiles named) {
     private static final String TRUST = "ssl.truststore.";
     private static final String KEYS = "ssl.keystore.";
+    /** A key of its own, so that a line in a copied client file does not switch the check off. */
+    static final String UNVERIFIED = "unverified.hostnames.allowed";
+
     static final String PROTOCOL = "ssl.protocol";
     /** Certificates and keys as inline PEM text, instead of a store. */
     static final List<String> PEM = List.of(TRUST + "certificates", KEYS + "certificate.chain", KEYS + "key");
@@ -29,7 +32,8 @@ record TlsKeys(SettingsReader keys, NamedFiles named) {
             KEYS + "password.file",
             "ssl.key.password.file",
             PLAIN.get(0),
-            PLAIN.get(1));
+            PLAIN.get(1),
+            UNVERIFIED);
 
     /** Returns the properties of Kafka's clients. */
     Map<String, Object> read(Protocol protocol) {
@@ -42,6 +46,9 @@ record TlsKeys(SettingsReader keys, NamedFiles named) {
         store(TRUST, false, properties);
         store(KEYS, true, properties);
         password("ssl.key.password", properties);
+        if (keys.flag(UNVERIFIED, false)) {
+            properties.put(ClientKeys.HOSTNAMES, "");
+        }
         String version = keys.optional(PROTOCOL, "", TlsKeys::version);
         if (!version.isEmpty()) {
             properties.put(PROTOCOL, version);
