@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic;
 
+import io.kmirrord.statemachine.settings.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclBinding;
@@ -26,9 +26,6 @@ public record ApplicationAcls(String stateTopic, String progressTopic) {
 
     private static final String ANY = "*";
     private static final String EVERYONE = "User:*";
-
-    /** Names that a rule and a properties file can hold without a backslash. */
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9 ._:@=,/*+$-]{1,250}");
 
     /** Characters of one pattern, below the limit of {@code TopicPatterns}. */
     private static final int LONGEST_PATTERN = 900;
@@ -60,8 +57,15 @@ public record ApplicationAcls(String stateTopic, String progressTopic) {
                 ? includesOurs(acl.pattern())
                 : acl.entry().principal().equals(EVERYONE);
         return !harmful
-                && PLAIN.matcher(acl.pattern().name()).matches()
-                && PLAIN.matcher(acl.entry().principal()).matches();
+                && fitsARule(acl.pattern().name())
+                && fitsARule(acl.entry().principal());
+    }
+
+    private static boolean fitsARule(String name) {
+        return !name.isBlank()
+                && !name.contains(";")
+                && Printable.line(name).equals(name)
+                && escaped(name).length() < LONGEST_PATTERN;
     }
 
     /** An ALLOW on such a pattern would let an application change internal topics or fence the daemons. */
@@ -131,8 +135,13 @@ public record ApplicationAcls(String stateTopic, String progressTopic) {
         return joined;
     }
 
+    /** Returns a pattern of only this name. A semicolon would end a field of the rule, and a field loses its outer blanks. */
     private static String escaped(String name) {
-        return name.replaceAll("[.*+$]", "[$0]");
+        return name.replaceAll("[\\\\\\[\\]^]", "\\\\$0")
+                .replaceAll("[.*+$?(){}|]", "[$0]")
+                .replace(";", "\\x3b")
+                .replace("\t", "\\t")
+                .replaceAll("^ | $", "[ ]");
     }
 
     public static boolean isAllow(AclBinding acl) {

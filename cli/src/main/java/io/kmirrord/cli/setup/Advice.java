@@ -48,6 +48,7 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, BrokerC
                     + ". If another tool manages the ACLs, repeat this command with `--set " + Site.ACL_SYNC
                     + "=false`.");
         }
+        notes.addAll(site.acls().notes());
         if (site.source().mayAllowEveryone()
                 && !site.source().brokers().configs().isEmpty()
                 && !site.destination().mayAllowEveryone()

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Runs {@code mirrorctl setup}. For one thread; blocks.
@@ -70,20 +69,25 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
         GeneratedDirectory out = new GeneratedDirectory(layout.out(), false);
         GeneratedDirectory secrets = new GeneratedDirectory(layout.secrets(), true);
         try {
-            Site checked = Site.of(options, destination, source);
+            Optional<MirrorDefinition> earlier = earlierMirror(out);
+            boolean aclSyncWasOff = earlier.isPresent()
+                    && setting(earlier, Site.ACL_SYNC)
+                            .filter(Boolean::parseBoolean)
+                            .isEmpty();
+            Site checked = Site.of(options, destination, source, aclSyncWasOff);
             Passwords passwords = Passwords.read(layout.secrets());
             checked.accounts().forEach(passwords::add);
-            Site site = offsetGap(out)
-                    .map(gap -> Site.of(options.with(OffsetGaps.SETTING, gap), destination, source))
+            Site site = offsetGap(earlier)
+                    .map(gap -> Site.of(options.with(OffsetGaps.SETTING, gap), destination, source, aclSyncWasOff))
                     .orElse(checked)
                     .withKeyStores(layout.secrets());
             site.accounts().forEach(passwords::addKeyStore);
 
             Map<String, BrokerChanges> brokers = new TreeMap<>();
             for (ClusterFacts cluster : site.installed()) {
-                Map<String, String> earlier =
+                Map<String, String> lines =
                         OperatorFiles.properties(out.read(cluster.name() + "/" + BrokerChanges.FILE));
-                brokers.put(cluster.name(), BrokerChanges.of(cluster, site.peerOf(cluster), earlier));
+                brokers.put(cluster.name(), BrokerChanges.of(cluster, site.peerOf(cluster), lines));
             }
             Advice advice = new Advice(site, layout, passwords, brokers);
             Map<String, String> words = new TreeMap<>();
@@ -115,20 +119,26 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
         }
     }
 
+    private Optional<MirrorDefinition> earlierMirror(GeneratedDirectory out) throws IOException {
+        String text = out.read(Layout.MIRRORS);
+        List<MirrorDefinition> mirrors = text.isBlank()
+                ? List.of()
+                : MirrorsFile.read("file " + layout.out().resolve(Layout.MIRRORS), text, Set.of());
+        return mirrors.stream()
+                .filter(mirror -> mirror.mirror().equals(options.source()))
+                .findFirst();
+    }
+
+    private static Optional<String> setting(Optional<MirrorDefinition> mirror, String key) {
+        return mirror.map(MirrorDefinition::settings).map(settings -> settings.get(key));
+    }
+
     /** Returns the gap of the previous run, or else the operator's reply; empty if an option sets it, or it stays undecided. */
-    private Optional<String> offsetGap(GeneratedDirectory out) throws IOException {
+    private Optional<String> offsetGap(Optional<MirrorDefinition> earlier) {
         if (options.settings().containsKey(OffsetGaps.SETTING)) {
             return Optional.empty();
         }
-        String earlier = out.read(Layout.MIRRORS);
-        List<MirrorDefinition> mirrors = earlier.isBlank()
-                ? List.of()
-                : MirrorsFile.read("file " + layout.out().resolve(Layout.MIRRORS), earlier, Set.of());
-        return mirrors.stream()
-                .filter(mirror -> mirror.mirror().equals(options.source()))
-                .flatMap(mirror -> Stream.ofNullable(mirror.settings()))
-                .flatMap(settings -> Stream.ofNullable(settings.get(OffsetGaps.SETTING)))
-                .findFirst()
+        return setting(earlier, OffsetGaps.SETTING)
                 .or(() -> terminal.ask(QUESTION).map(String::strip).filter(reply -> !reply.isEmpty()));
     }
 }

@@ -2,44 +2,41 @@
 package io.kmirrord.cli.setup;
 
 import io.kmirrord.cli.io.CliError;
-import io.kmirrord.statemachine.permission.Coverage;
 import io.kmirrord.statemachine.permission.Feature;
 import io.kmirrord.statemachine.permission.Grant;
 import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Resource;
 import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.permission.Scope;
 import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statetopic.ApplicationAcls;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.resource.ResourcePattern;
 
 /**
  * Two clusters with the mirror and the accounts that connect them. Immutable.
  *
  * @param options with the mirror settings that follow from the clusters
  */
-record Site(SetupOptions options, ClusterFacts destination, ClusterFacts source, List<Account> accounts) {
+record Site(
+        SetupOptions options,
+        ClusterFacts destination,
+        ClusterFacts source,
+        List<Account> accounts,
+        AclSelection acls) {
     static final String ACL_SYNC = "acls.sync.enabled";
     static final String ACL_RULES = "acls.include";
 
     /**
      * Checks the clusters, and completes the options.
      *
+     * @param aclSyncWasOff whether an earlier run has written the mirror without an ACL sync
      * @throws io.kmirrord.cli.io.CliException SETUP_REJECTED, BAD_SETUP
      */
-    static Site of(SetupOptions chosen, ClusterFacts destination, ClusterFacts source) {
+    static Site of(SetupOptions chosen, ClusterFacts destination, ClusterFacts source, boolean aclSyncWasOff) {
         if (destination.id().equals(source.id())) {
             throw CliError.SETUP_REJECTED.withRemedy(
                     "correct the bootstrap servers of one of them",
@@ -57,16 +54,12 @@ record Site(SetupOptions options, ClusterFacts destination, ClusterFacts source,
         if (chosen.oneWay() && !chosen.settings().containsKey("check.dismissed")) {
             options = options.with("check.dismissed", "failback,switchover");
         }
-        String rules = new Site(chosen, destination, source, accounts).applicationRules();
-        if (!rules.isEmpty()
-                && rules.length() <= ApplicationAcls.LONGEST_RULES
-                && destination.acls().isPresent()
-                && !destination.mayAllowEveryone()
-                && !chosen.settings().containsKey(ACL_RULES)
-                && (chosen.mirror().acls().enabled() || !chosen.settings().containsKey(ACL_SYNC))) {
-            options = options.with(ACL_RULES, rules).with(ACL_SYNC, "true");
+        AclSelection acls =
+                AclSelection.of(new Site(chosen, destination, source, accounts, AclSelection.NONE), aclSyncWasOff);
+        if (!acls.rules().isEmpty()) {
+            options = options.with(ACL_RULES, acls.rules()).with(ACL_SYNC, "true");
         }
-        return new Site(options, destination, source, accounts);
+        return new Site(options, destination, source, accounts, acls);
     }
 
     private static void requireSupport(ClusterFacts cluster, String remedy) {
@@ -74,36 +67,6 @@ record Site(SetupOptions options, ClusterFacts destination, ClusterFacts source,
             throw CliError.SETUP_REJECTED.withRemedy(
                     remedy, cluster.name(), "kmirrord needs Kafka 4.1 to 4.4 in KRaft mode, but " + obstacle);
         });
-    }
-
-    /** Returns the rules that sync the present ACLs of the mirror's applications; empty if there are none. */
-    private String applicationRules() {
-        Set<AclBinding> acls = source.acls().orElse(Set.of());
-        ApplicationAcls selection = new ApplicationAcls(destination.stateTopic(), destination.progressTopic());
-        Set<String> own = accounts(source).stream().map(Account::principal).collect(Collectors.toSet());
-        NavigableSet<String> existing = source.topics().stream()
-                .filter(options.topics()::matches)
-                .collect(Collectors.toCollection(TreeSet::new));
-        // Includes the topics that do not exist yet, unless the pattern is too complex to tell.
-        List<Resource> selected = options.topics().texts().stream()
-                .map(pattern -> Coverage.of(Resource.Type.TOPIC, pattern))
-                .filter(Coverage::exact)
-                .flatMap(coverage -> coverage.resources().stream())
-                .toList();
-        Predicate<ResourcePattern> mirrored = pattern -> OpenResources.resource(pattern)
-                .filter(acl -> coversAny(acl, existing)
-                        || selected.stream().anyMatch(topics -> topics.covers(acl) || acl.covers(topics)))
-                .isPresent();
-        return ApplicationAcls.rules(
-                selection.among(acls, mirrored, own).stream()
-                        .filter(selection::isSyncable)
-                        .toList(),
-                acls);
-    }
-
-    private static boolean coversAny(Resource acl, NavigableSet<String> topics) {
-        String first = topics.ceiling(acl.isWildcard() ? "" : acl.name());
-        return first != null && acl.covers(Resource.literal(Resource.Type.TOPIC, first));
     }
 
     /** Returns this site with the type of key store that the operator has supplied for each account. */
@@ -118,7 +81,8 @@ record Site(SetupOptions options, ClusterFacts destination, ClusterFacts source,
                                 .filter(one -> Files.exists(secrets.resolve(folder(one) + one.keyFile())))
                                 .findFirst()
                                 .orElse(account))
-                        .toList());
+                        .toList(),
+                acls);
     }
 
     List<ClusterFacts> clusters() {

@@ -115,7 +115,7 @@ record AclRules(Reads reads) {
         }
         List<Step> steps = new ArrayList<>();
         if (!unsynced.stream().allMatch(policy::allows)) {
-            steps.add(new Step(Place.PROFILE, "acls.allowed=" + rules));
+            steps.add(new Step(Place.PROFILE, "acls.allowed=" + rules.replace("\\", "\\\\")));
         }
         Map<String, String> changes = new TreeMap<>(repair);
         if (!unsynced.isEmpty() && !settings.enabled()) {
