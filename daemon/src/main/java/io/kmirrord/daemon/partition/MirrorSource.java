@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.partition;
 
+import java.util.concurrent.Executor;
 import io.kmirrord.bridge.wire.TopicIds;
 import io.kmirrord.daemon.source.PartitionFailures;
 import io.kmirrord.daemon.source.SourceAdmin;
@@ -51,6 +52,8 @@ import org.jspecify.annotations.Nullable;
 final class MirrorSource {
     /** A size limit in bytes. Kafka and the bridge return the first batch whole, whatever the limit. */
     static final int ONE_BATCH = 1;
+    /** On the timer's thread: with two cores, the default executor starts a thread for each task. */
+    private static final Executor IN_A_SECOND = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
 
     private final WireClient client;
     private final SourceAdmin admin;
@@ -68,8 +71,7 @@ final class MirrorSource {
         this.positions = positions;
         this.fetches = new SingleFetches(
                 broker -> client.openSession(broker, SingleFetches.OPTIONS),
-                // On the timer's thread: with two cores, the default executor starts a thread for each fetch.
-                CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run));
+                IN_A_SECOND);
         this.views = new SharedRequests<>(topics ->
                 client.metadata(new TopicSelection.Names(Set.copyOf(topics))).thenApply(SourceViews::once));
         this.cancellation = null;
@@ -131,8 +133,37 @@ final class MirrorSource {
         if (blocked != null) {
             return CompletableFuture.failedFuture(new EffectFailure(blocked.code(), blocked.detail()));
         }
-        return request(() -> views.send(partition.topic())).thenApply(view -> {
-            SourceTopic topic = view.topics().get(partition.topic());
+        return view(partition).thenApply(view -> found(partition, view));
+    }
+
+    /**
+     * As {@link #topic}, but repeats the request until a missing topic appears or counts as deleted. The watcher decides that only for
+     * partitions that replicate.
+     */
+    CompletableFuture<SourceTopic> topicUnlessDeleted(MirrorPartition partition) {
+        return blocked(partition.topic()) != null ? topic(partition) : topicUnlessDeleted(partition, System.nanoTime(), 1);
+    }
+
+    private CompletableFuture<SourceTopic> topicUnlessDeleted(MirrorPartition partition, long sinceNs, int request) {
+        return view(partition).thenCompose(view -> {
+            Failure missing = view.unavailable().get(partition.topic());
+            if (missing == null || missing.code() != FailureCode.SOURCE_TOPIC_DELETED) {
+                return CompletableFuture.completedFuture(found(partition, view));
+            }
+            if (SourceViews.provesDeletion(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNs), request)) {
+                return CompletableFuture.failedFuture(new EffectFailure(missing.code(), missing.detail()));
+            }
+            return CompletableFuture.runAsync(() -> {}, IN_A_SECOND)
+                    .thenCompose(_ -> topicUnlessDeleted(partition, sinceNs, request + 1));
+        });
+    }
+
+    private CompletableFuture<SourceView> view(MirrorPartition partition) {
+        return request(() -> views.send(partition.topic()));
+    }
+
+    private static SourceTopic found(MirrorPartition partition, SourceView view) {
+        SourceTopic topic = view.topics().get(partition.topic());
             if (topic == null) {
                 throw new CompletionException(
                         missing(partition, view.unavailable().get(partition.topic())));
@@ -145,7 +176,6 @@ final class MirrorSource {
                                 + TopicIds.toText(partition.id().topicId())));
             }
             return topic;
-        });
     }
 
     /** Returns why this host may not mirror a topic from the source; null if it may. */
@@ -161,7 +191,7 @@ final class MirrorSource {
         return new Failure(denial.code(), admin.grantee().complete(Role.MIRROR, denial.detail() + "; " + advice));
     }
 
-    /** One broker's report of a missing topic is not conclusive: the watcher determines whether the topic was deleted. */
+    /** One broker's report of a missing topic is not conclusive, so the failure is retriable. */
     private static EffectFailure missing(MirrorPartition partition, @Nullable Failure reported) {
         return reported == null || reported.code() == FailureCode.SOURCE_TOPIC_DELETED
                 ? new EffectFailure(

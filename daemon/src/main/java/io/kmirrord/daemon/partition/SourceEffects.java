@@ -66,7 +66,7 @@ final class SourceEffects {
 
     CompletableFuture<Event> position(MirrorPartition partition, Effect.ReadSourcePosition effect) {
         return source(partition)
-                .thenCompose(source -> source.topic(partition).thenCompose(topic -> {
+                .thenCompose(source -> source.topicUnlessDeleted(partition).thenCompose(topic -> {
                     SourceTopic.Partition atSource = partition(topic, partition);
                     return source.position(partition)
                             .thenCombine(

@@ -33,6 +33,11 @@ public final class SourceViews {
         return after(before, answer, nowMs, BELIEVED_AFTER_MS, BELIEVED_AFTER_ANSWERS);
     }
 
+    /** Returns whether consecutive responses without a topic, over this time, prove its deletion. */
+    public static boolean provesDeletion(long missingMs, int responses) {
+        return missingMs >= BELIEVED_AFTER_MS && responses >= BELIEVED_AFTER_ANSWERS;
+    }
+
     /** Returns the view from a single response, which is trusted immediately. */
     public static SourceView once(ClusterMetadata answer) {
         return after(SourceView.NONE, answer, 0, 0, 1);
