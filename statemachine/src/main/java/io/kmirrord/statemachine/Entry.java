@@ -163,6 +163,16 @@ final class Entry {
         return failed instanceof Stopping ? Math.min(delayMs, MAX_STOP_RETRY_MS) : delayMs;
     }
 
+    /**
+     * Returns whether a start has met a loop before it changed the log. It may be on the active cluster, which it would close whenever the
+     * loop ends, so only a new start with the coordinator's checks can follow.
+     */
+    static boolean isVoidStart(Led previous, Failure failure) {
+        return failure.code() == FailureCode.MIRROR_LOOP
+                && previous instanceof Preparing
+                && previous.core().memory().touch() == Touch.UNTOUCHED;
+    }
+
     static Step failed(Led from, Failure failure, Now now) {
         Led previous = from instanceof Failed it ? it.previous() : from;
         Core core = from.core();
@@ -170,6 +180,7 @@ final class Entry {
         int attempt = core.memory().failures() + 1;
         // A stop is repeated until it succeeds.
         boolean again = failure.code().retryable()
+                && !isVoidStart(previous, failure)
                 && (previous instanceof Stopping || settings.retry().allows(attempt));
         long delayMs = retryDelayMs(previous, attempt, settings, now.random());
         Memory memory = core.memory()

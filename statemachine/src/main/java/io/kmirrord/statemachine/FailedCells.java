@@ -45,6 +45,9 @@ record FailedCells(PartitionState.Failed state, Now now) implements LedCells {
     public Step on(Event event) {
         return switch (event) {
             case Event.DesiredStateChanged it -> DesiredStates.take(state, it, this::act);
+            // An earlier release can have scheduled the retry of such a start.
+            case Event.RetryDue _
+            when Entry.isVoidStart(state.previous(), state.failure()) -> Entry.failed(state, state.failure(), now);
             case Event.RetryDue _ -> Resume.of(state.previous().with(state.core()), now, "retry " + state.attempt());
             case Event.FetcherStopped _ -> Step.ignore(state, "as it should be");
             case Event.EffectFailed _ -> Step.ignore(state, "failed already");
@@ -60,6 +63,9 @@ record FailedCells(PartitionState.Failed state, Now now) implements LedCells {
         }
         if (core.mustStop()) {
             return Entry.stopping(core, now, "desired state STOPPED");
+        }
+        if (Entry.isVoidStart(state.previous(), state.failure())) {
+            return Entry.failed(state.with(core), state.failure(), now);
         }
         return state.previous() instanceof PartitionState.Mirroring && !core.mustPause()
                 ? mirrorAgain(core)

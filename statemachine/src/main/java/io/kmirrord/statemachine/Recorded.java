@@ -69,6 +69,16 @@ public record Recorded(
         return lme >= stopEpoch || (lme < 0 && lmo > 0 && lmo >= openedAt());
     }
 
+    /**
+     * Returns whether this generation has not replicated, and the other cluster took the partition over after the last one that did. Its
+     * stop then cancels a failback, and takes nothing over, although it can have the same epoch as the other cluster's.
+     *
+     * @param mirroredBelowEpoch the other cluster's {@link #mirroredBelowEpoch}
+     */
+    public boolean isUnreplicatedSince(int mirroredBelowEpoch) {
+        return memory.touch() != Touch.MIRRORED && mirroredBelowEpoch > mirroredBelowEpoch();
+    }
+
     /** Returns whether the source, by its position, is replicating this stop or has replicated it. */
     public boolean isFailedBack(SourcePosition source) {
         return source instanceof SourcePosition.Loop

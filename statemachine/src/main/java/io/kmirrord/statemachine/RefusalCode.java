@@ -28,6 +28,9 @@ public enum RefusalCode {
             "the configuration on the daemon's host does not allow the topic", "allow it on every host, or exclude it"),
     SECOND_START("the topic is already started", "use `resume` or `recover`"),
     IN_ANOTHER_MIRROR("another mirror has the topic", "exclude it, or stop it in that mirror"),
+    MIRROR_LOOP(
+            "the source replicates the topic from this cluster",
+            "leave the topic as it is on both clusters, and exclude it from this mirror"),
     ALSO_CLAIMED("another mirror claimed the topic at the same time", "exclude it from one of them"),
     EXISTS_AT_DESTINATION(
             "the destination already has a topic of that name",
@@ -58,8 +61,11 @@ public enum RefusalCode {
             "the records to truncate are in tiered storage",
             "replicate the topic from scratch as in docs/deploy/tiered-storage.md, or exclude it"),
     REPLICAS_NOT_READY(
-            "a partition to truncate is below its minimum ISR, or is moving to another log directory",
+            "a partition to truncate has no leader, is below its minimum ISR, or is moving to another log directory",
             "retry when the partition is ready, or select the other topics with `--topics`"),
+    REVERSE_NOT_STOPPED(
+            "the source has not finished stopping its mirror of this cluster",
+            "run `mirrorctl --cluster SOURCE describe` to see what the stop waits for, then retry"),
     ACTIVE_CONSUMERS(
             "groups with members consume partitions that would be truncated",
             "check which cluster the applications use; on a standby, stop the consumers"),

@@ -43,6 +43,21 @@ final class PreparingTest {
     }
 
     @Test
+    void aStartThatMetALoopIsNeitherRetriedNorRecovered() {
+        Walk walk = new Walk().lead(20, START).position(new SourcePosition.Loop(List.of("east")), 5);
+        assertThat(((Failed) walk.state()).nextRetryMs()).isNegative();
+        int before = walk.steps().size();
+
+        walk.result(Event.RetryDue::new).request(desired(1, 1, Desired.MIRRORING));
+
+        assertThat(failure(walk)).isEqualTo(FailureCode.MIRROR_LOOP);
+        assertThat(walk.steps().stream().skip(before).flatMap(step -> step.effects().stream()))
+                .isNotEmpty()
+                .noneMatch(Effect.ReadSourcePosition.class::isInstance);
+        assertThat(walk.request(desired(1, 2, Desired.STOPPED)).state()).isInstanceOf(PartitionState.Stopping.class);
+    }
+
+    @Test
     void loopAndReverseAreFoundBeforeAnyFence() {
         Walk loop = new Walk().lead(20, START).position(new SourcePosition.Loop(List.of("east", "south")), 5);
         assertThat(failure(loop)).isEqualTo(FailureCode.MIRROR_LOOP);

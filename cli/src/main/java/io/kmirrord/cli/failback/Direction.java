@@ -60,10 +60,16 @@ public final class Direction {
                 addStarted(reverse);
             } else if (own.mirror().drilled().contains(name)) {
                 drilled.add(own);
-            } else if (ahead || (!isOfEarlierTopic(own, reverse) && (!own.isStopped() || own.isUnseenBy(reverse)))) {
+            } else if (ahead
+                    || (!isOfEarlierTopic(own, reverse) && (!own.isStopped() || isLastTakeover(own, reverse)))) {
                 addTakenOver(own);
             }
         }
+    }
+
+    private boolean isLastTakeover(MirrorTopic own, @Nullable MirrorTopic reverse) {
+        return returned.hasCancelledFailback(own, active)
+                || (!active.hasCancelledFailback(own, returned) && own.isUnseenBy(reverse));
     }
 
     /** The stop of a deleted topic says nothing about its successor of the same name, which was mirrored in the other direction. */

@@ -83,11 +83,12 @@ public record Divergence(List<Tail> tails, Set<String> unused) {
         Side returned = direction.returned();
         requireKnown(returned, partitions(direction, returned).keySet(), onReturned.keySet());
         List<Tail> tails = new ArrayList<>();
+        Map<String, MirrorTopic> reverse = returned.topicsFrom(direction.active());
         for (MirrorTopic topic : direction.pending()) {
             for (TopicPartition partition : returned.partitionsOf(topic)) {
                 Tail tail = new Tail(
                         partition,
-                        topic.lmo(partition.partition()),
+                        topic.divergesAt(partition.partition(), topic.reverseIn(reverse)),
                         topic.wasEmpty(partition.partition()),
                         topic.contactMs(partition.partition()),
                         Objects.requireNonNull(onReturned.get(partition)));

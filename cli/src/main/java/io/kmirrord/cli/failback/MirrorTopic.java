@@ -82,14 +82,26 @@ record MirrorTopic(MirrorSnapshot mirror, DesiredTopic desired) {
      * @param reverse the same topic in the other direction, null if it was never mirrored that way
      */
     boolean isUnseenBy(@Nullable MirrorTopic reverse) {
-        return states().entrySet().stream().allMatch(stop -> {
-            Recorded other = reverse == null ? null : reverse.states().get(stop.getKey());
-            Position seen = other == null ? null : other.position();
-            return other == null
-                    || seen == null
-                    || !seen.isKnown()
-                    || !stop.getValue().isReplicatedBy(seen.lme(), seen.lmo(), other.mirroredBelowEpoch());
-        });
+        return states().keySet().stream().noneMatch(partition -> isSeenBy(reverse, partition));
+    }
+
+    private boolean isSeenBy(@Nullable MirrorTopic reverse, int partition) {
+        Recorded stop = states().get(partition);
+        Recorded other = reverse == null ? null : reverse.states().get(partition);
+        Position seen = other == null ? null : other.position();
+        return stop != null
+                && other != null
+                && seen != null
+                && seen.isKnown()
+                && stop.isReplicatedBy(seen.lme(), seen.lmo(), other.mirroredBelowEpoch());
+    }
+
+    /**
+     * Returns the first offset from which the other cluster can have records that this one lacks. A failback that was cancelled can have
+     * replicated some partitions beyond the LMO.
+     */
+    long divergesAt(int partition, @Nullable MirrorTopic reverse) {
+        return reverse != null && isSeenBy(reverse, partition) ? reverse.openedAt(partition) : lmo(partition);
     }
 
     private @Nullable Position position(int partition) {

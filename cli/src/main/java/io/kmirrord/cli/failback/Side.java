@@ -5,12 +5,16 @@ import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.permission.Grantee;
+import io.kmirrord.statemachine.stage.MirroredTopic;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 
@@ -19,6 +23,7 @@ import org.apache.kafka.common.TopicPartition;
  *
  * @param name its name in {@code clusters.properties}
  * @param mirrors all of its mirrors; none if it has no state topic
+ * @param directions the topics of those mirrors, by id
  * @param existing its topics, as far as a mirror of either cluster has them
  * @param down its registered brokers that are down
  */
@@ -26,6 +31,7 @@ public record Side(
         String name,
         String clusterId,
         List<MirrorSnapshot> mirrors,
+        Map<UUID, MirroredTopic> directions,
         Map<String, DestinationTopic> existing,
         Set<Integer> down,
         Grantee caller) {
@@ -34,6 +40,7 @@ public record Side(
         Map<String, DestinationTopic> topics = Map.copyOf(existing);
         mirrors = mirrors.stream().map(mirror -> mirror.within(topics)).toList();
         existing = topics;
+        directions = Collections.unmodifiableMap(new HashMap<>(directions));
     }
 
     Optional<MirrorSnapshot> mirror(String mirror) {
@@ -51,6 +58,17 @@ public record Side(
             }
         }
         return topics;
+    }
+
+    /** Returns whether this cluster's last stop of a topic cancelled a failback from the other cluster. */
+    boolean hasCancelledFailback(MirrorTopic topic, Side other) {
+        MirroredTopic own = directions.get(topic.desired().topicId());
+        MirroredTopic opposite = other.directions.get(topic.desired().topicId());
+        return own != null
+                && opposite != null
+                && other.clusterId.equals(own.definition().sourceClusterId())
+                && clusterId.equals(opposite.definition().sourceClusterId())
+                && own.isCancelledFailbackOf(opposite);
     }
 
     boolean isSourceOf(MirrorSnapshot mirror) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The topics of a mirror that are at the same stage. Immutable.
  *
- * @param active the cluster of the mirror that the applications are meant to use; null after a plain stop
+ * @param active the cluster of the mirror that the applications are meant to use; null after a plain stop, and until a stop has opened every partition
  * @param since in UTC, the last move or stop of these topics; without one, the start of replication
  * @param confirmed false if this is only the last known stage, because the source has not confirmed it
  * @param next a clause with the next command

@@ -94,7 +94,8 @@ record StageText(MirrorReport mirror, Directions directions) {
                 since,
                 stage.standby(),
                 stage.confirmed(),
-                stage.next().isOptional() && mirror.health() != Health.HEALTHY
+                (stage.next().isOptional() || (stage.next() == TopicStage.Step.FINISH && !stage.reversed()))
+                                && mirror.health() != Health.HEALTHY
                         ? "resolve the findings that `mirrorctl describe " + mirror.mirror() + "` lists"
                         : next(stage, same),
                 stage.next(),
@@ -144,6 +145,9 @@ record StageText(MirrorReport mirror, Directions directions) {
                         + "end-drill " + name + selection(same, topic -> topic.ending() == MirroredTopic.Ending.DRILL)
                         + "`";
             case FAIL_OVER -> mirror.about().previewFailover();
+            case FINISH ->
+                "to see why " + to + (stage.latest().isFollowing() ? " does not replicate" : " has not opened")
+                        + " every partition, run " + program + "describe " + name + "`";
             case FAIL_BACK ->
                 "to make " + from + " the standby" + (stage.confirmed() ? "" : " when it is back") + ", "
                         + failback(stage, same);

@@ -56,7 +56,8 @@ final class RoundTripTest {
             Map<String, DestinationTopic> existing = new HashMap<>();
             topics.forEach(topic -> existing.put(prefix + topic, Samples.facts(topic, 1)));
             existing.keySet().removeAll(deleted);
-            return new Side(name, name + "-id", MirrorSnapshot.of(view, view.mirrors()), existing, Set.of(), CALLER);
+            return new Side(
+                    name, name + "-id", MirrorSnapshot.of(view, view.mirrors()), Map.of(), existing, Set.of(), CALLER);
         }
 
         RecordValue.Mirror definition(String mirror) {
@@ -161,8 +162,8 @@ final class RoundTripTest {
     void aReplacedTopicIsNeverToBeDeletedOnTheClusterThatIsStillTheSource() {
         createTwoMirrors();
         Map<String, DestinationTopic> replaced = Map.of("a-1", Samples.facts("another", 1));
-        Side destination = new Side("east", "east-id", east.side().mirrors(), replaced, Set.of(), CALLER);
-        Side source = new Side("west", "west-id", List.of(), replaced, Set.of(), CALLER);
+        Side destination = new Side("east", "east-id", east.side().mirrors(), Map.of(), replaced, Set.of(), CALLER);
+        Side source = new Side("west", "west-id", List.of(), Map.of(), replaced, Set.of(), CALLER);
         assertThat(List.of(
                         Direction.afterSwitchover(destination, west.side(), List.of("a-1")),
                         Direction.afterSwitchover(east.side(), source, List.of("a-1"))))
@@ -177,7 +178,13 @@ final class RoundTripTest {
         createTwoMirrors();
         east.desire("a", "a-1", Desired.STOPPED);
         Side destination = new Side(
-                "east", "east-id", east.side().mirrors(), Map.of("a-1", Samples.facts("another", 1)), Set.of(), CALLER);
+                "east",
+                "east-id",
+                east.side().mirrors(),
+                Map.of(),
+                Map.of("a-1", Samples.facts("another", 1)),
+                Set.of(),
+                CALLER);
         assertThat(Direction.afterSwitchover(destination, west.side(), List.of("a-1"))
                         .leftOut()
                         .get(0)

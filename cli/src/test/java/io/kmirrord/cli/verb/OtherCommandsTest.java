@@ -96,7 +96,7 @@ final class OtherCommandsTest {
     void outputMatchesTheExpectedText(String command) throws Exception {
         trouble();
         var run = cluster.run(command.split(" ", -1));
-        assertThat(run.err()).matches(command.equals("list") ? "Stage of mirror west: .*\\RNext: .*\\R" : "");
+        assertThat(run.err()).matches(command.equals("list") ? "(Stage of mirror west \\(.*\\R){2}Next: .*\\R" : "");
         assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
         Golden.check("verb-" + command.replaceAll("[^a-z]+", "-") + ".txt", run.out());
         assertThat(cluster.state.written()).isEmpty();

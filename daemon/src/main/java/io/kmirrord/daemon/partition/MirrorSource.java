@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.partition;
 
-import java.util.concurrent.Executor;
 import io.kmirrord.bridge.wire.TopicIds;
 import io.kmirrord.daemon.source.PartitionFailures;
 import io.kmirrord.daemon.source.SourceAdmin;
@@ -40,6 +39,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -69,9 +69,7 @@ final class MirrorSource {
         this.policy = policy;
         this.admin = admin;
         this.positions = positions;
-        this.fetches = new SingleFetches(
-                broker -> client.openSession(broker, SingleFetches.OPTIONS),
-                IN_A_SECOND);
+        this.fetches = new SingleFetches(broker -> client.openSession(broker, SingleFetches.OPTIONS), IN_A_SECOND);
         this.views = new SharedRequests<>(topics ->
                 client.metadata(new TopicSelection.Names(Set.copyOf(topics))).thenApply(SourceViews::once));
         this.cancellation = null;
@@ -141,7 +139,9 @@ final class MirrorSource {
      * partitions that replicate.
      */
     CompletableFuture<SourceTopic> topicUnlessDeleted(MirrorPartition partition) {
-        return blocked(partition.topic()) != null ? topic(partition) : topicUnlessDeleted(partition, System.nanoTime(), 1);
+        return blocked(partition.topic()) != null
+                ? topic(partition)
+                : topicUnlessDeleted(partition, System.nanoTime(), 1);
     }
 
     private CompletableFuture<SourceTopic> topicUnlessDeleted(MirrorPartition partition, long sinceNs, int request) {
@@ -164,18 +164,17 @@ final class MirrorSource {
 
     private static SourceTopic found(MirrorPartition partition, SourceView view) {
         SourceTopic topic = view.topics().get(partition.topic());
-            if (topic == null) {
-                throw new CompletionException(
-                        missing(partition, view.unavailable().get(partition.topic())));
-            }
-            if (!topic.isMirroredAs(partition.id().topicId(), view.clusterId())) {
-                throw new CompletionException(new EffectFailure(
-                        FailureCode.SOURCE_TOPIC_RECREATED,
-                        "topic '" + partition.topic() + "' has id " + TopicIds.toText(topic.id())
-                                + " on the source; expected: "
-                                + TopicIds.toText(partition.id().topicId())));
-            }
-            return topic;
+        if (topic == null) {
+            throw new CompletionException(missing(partition, view.unavailable().get(partition.topic())));
+        }
+        if (!topic.isMirroredAs(partition.id().topicId(), view.clusterId())) {
+            throw new CompletionException(new EffectFailure(
+                    FailureCode.SOURCE_TOPIC_RECREATED,
+                    "topic '" + partition.topic() + "' has id " + TopicIds.toText(topic.id())
+                            + " on the source; expected: "
+                            + TopicIds.toText(partition.id().topicId())));
+        }
+        return topic;
     }
 
     /** Returns why this host may not mirror a topic from the source; null if it may. */

@@ -8,8 +8,8 @@ import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Site;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.testkit.cluster.KafkaCluster;
@@ -108,9 +108,7 @@ class ChainIT {
         MirrorFixture ab = mirror("loop-a-b", a, b);
         MirrorFixture ba = mirror("loop-b-a", b, a);
         start(ab, "loop");
-        ba.startTopics(List.of("loop"));
-        String detail = ba.mirrors().awaitFailed(ba.mirror(), "loop", 2, FailureCode.MIRROR_LOOP, SOON);
-        assertThat(detail).contains("loop-a-b");
+        assertThat(rejection(ba, "loop", RefusalCode.MIRROR_LOOP)).contains("loop-a-b");
         // Nothing was fenced or truncated, so applications continue.
         Records.write(a.cluster(), new TopicPartition("loop", 0), 10, 100);
         ab.awaitMirrored(List.of("loop"));
@@ -126,17 +124,23 @@ class ChainIT {
         start(bc, "ring");
         new Equality(bc).require(List.of("ring"));
         assertThat(Poll.until(SOON, () -> !lineage(bc, "ring").isEmpty())).isTrue();
-        ca.startTopics(List.of("ring"));
-        String detail = ca.mirrors().awaitFailed(ca.mirror(), "ring", 2, FailureCode.MIRROR_LOOP, SOON);
-        assertThat(detail).contains("ring-a-b").contains("ring-b-c");
+        assertThat(rejection(ca, "ring", RefusalCode.MIRROR_LOOP)).contains("ring-a-b", "ring-b-c");
         // Nothing was fenced or truncated, so applications continue.
         Records.write(a.cluster(), "ring", 2, 100);
         new Equality(bc).require(List.of("ring"));
         // Stopping any one mirror breaks the ring.
         ab.mirrors().request(ab.mirror(), List.of("ring"), Desired.STOPPED);
         await(ab, "ring", StateName.STOPPED);
+        assertThat(Poll.until(SOON, () -> lineage(bc, "ring").isEmpty())).isTrue();
         // Emptying the former source still needs consent, because it was never a mirror topic.
-        ca.mirrors().awaitFailed(ca.mirror(), "ring", 2, FailureCode.CUT_TO_EMPTY, SOON);
+        assertThat(rejection(ca, "ring", RefusalCode.LOCAL_RECORDS)).contains("--overwrite-local");
+        Records.write(a.cluster(), "ring", 2, 1);
+    }
+
+    private static String rejection(MirrorFixture mirror, String topic, RefusalCode code) {
+        RecordValue.Outcome outcome = mirror.mirrors().start(mirror.mirror(), List.of(topic), false);
+        assertThat(outcome.details()).as(outcome.message()).containsEntry("code", code.name());
+        return outcome.message();
     }
 
     private static List<Hop> lineage(MirrorFixture mirror, String topic) {

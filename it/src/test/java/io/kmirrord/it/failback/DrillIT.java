@@ -8,7 +8,6 @@ import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.LogBytes;
 import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
-import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
@@ -203,7 +202,8 @@ final class DrillIT {
             producer.commitTransaction();
         }
         assertThat(firstBatchRecords(partition)).isZero();
-        assertThat(forth.startRefused("reopened", FailureCode.CUT_TO_EMPTY)).contains("removes a transaction marker");
+        assertThat(run(forth, ExitCode.REFUSED, "start", partition))
+                .contains("removes a transaction marker", "pass --overwrite-local");
         run(forth, ExitCode.OK, "start", partition, "--overwrite-local");
         awaitEnd(partition, 2);
         assertThat(firstBatchRecords(partition)).isOne();

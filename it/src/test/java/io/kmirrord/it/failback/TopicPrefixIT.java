@@ -8,7 +8,6 @@ import io.kmirrord.it.fixture.Metrics;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.TopicSettings;
 import io.kmirrord.it.fixture.TwoSites;
-import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
@@ -168,10 +167,8 @@ final class TopicPrefixIT {
                 .contains("topic.prefix=west.", "promote west");
 
         ok("--cluster west create loop --source east --set source.topic.prefix=west.");
-        assertThat(sites.run("--cluster west start loop --topics later").exitCode())
-                .isNotZero();
-        sites.site("west").mirrors().awaitFailed("loop", "later", 1, FailureCode.MIRROR_LOOP, SOON);
-        ok("--cluster west stop loop --yes");
+        assertThat(sites.run(ExitCode.REFUSED, "--cluster west start loop --topics later"))
+                .contains("the source replicates later from this cluster through mirror west");
         ok("--cluster west delete loop --yes");
     }
 

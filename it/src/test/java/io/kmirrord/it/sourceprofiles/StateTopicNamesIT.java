@@ -10,7 +10,6 @@ import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Site;
 import io.kmirrord.it.fixture.ToolRun;
 import io.kmirrord.it.fixture.TwoSites;
-import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.BridgeJar;
@@ -64,11 +63,8 @@ final class StateTopicNamesIT {
         sites.run(ExitCode.OK, "--cluster east verify west");
 
         sites.run(ExitCode.OK, "--cluster west create loop --source east");
-        assertThat(sites.run("--cluster west start loop --topics looped --timeout 30s")
-                        .exitCode())
-                .isNotZero();
-        sites.site("west").mirrors().awaitFailed("loop", "looped", 1, FailureCode.MIRROR_LOOP, SOON);
-        sites.run(ExitCode.OK, "--cluster west stop loop --yes");
+        assertThat(sites.run(ExitCode.REFUSED, "--cluster west start loop --topics looped --timeout 30s"))
+                .contains("the source replicates looped from this cluster through mirror west");
         sites.run(ExitCode.OK, "--cluster west delete loop --yes");
 
         sites.run(ExitCode.OK, "--cluster east failover west --topics orders --yes");

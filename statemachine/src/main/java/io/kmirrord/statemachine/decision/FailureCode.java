@@ -76,11 +76,17 @@ public enum FailureCode {
             "the source reported a divergence that could not be located",
             "check leader elections on the source; if the source log ends below the destination's log"
                     + " start offset and the destination's records are not needed, run start --overwrite-local"),
-    MIRROR_LOOP(true, "mirrors would replicate the topic in a loop", "stop one of the mirrors named in the message"),
+    /** A start that meets a loop is never resumed; only a partition that was replicating is retried. */
+    MIRROR_LOOP(
+            true,
+            "mirrors would replicate the topic in a loop",
+            "first stop the topic on the cluster that its applications write to, which keeps it writable; only then,"
+                    + " if a standby still reports this failure, stop the topic on that standby and repeat its failback or start"),
     REVERSE_NOT_STOPPED(
             true,
             "the reverse mirror on the source has not stopped",
-            "stop the reverse mirror on the source cluster first"),
+            "if the applications write to this cluster, run `mirrorctl stop MIRROR --topics TOPIC` immediately; otherwise run"
+                    + " `mirrorctl --cluster SOURCE describe` to see what the source's stop waits for"),
     POSITION_UNREADABLE(
             true,
             "the source's state topic cannot be read",

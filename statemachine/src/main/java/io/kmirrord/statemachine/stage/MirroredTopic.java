@@ -4,9 +4,11 @@ package io.kmirrord.statemachine.stage;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.Touch;
+import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 
 /**
  * One direction of a topic's replication, as its destination has recorded it. Immutable.
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param definition of the topic's mirror
  * @param sinceMs wall clock of the command that ended replication, or of the start if it has not ended
  * @param tracksStandby of that command; see {@link RecordValue.Operation}
- * @param first the state of partition 0 in the current generation, which stands for the topic; null if there is none
+ * @param states by partition, of those that have reached the current generation
  */
 public record MirroredTopic(
         RecordValue.Mirror definition,
@@ -22,7 +24,11 @@ public record MirroredTopic(
         Ending ending,
         long sinceMs,
         boolean tracksStandby,
-        @Nullable Recorded first) {
+        Map<Integer, Recorded> states) {
+
+    public MirroredTopic {
+        states = Map.copyOf(states);
+    }
 
     /** The command that ended replication. */
     public enum Ending {
@@ -41,17 +47,69 @@ public record MirroredTopic(
         return ending == Ending.NONE;
     }
 
+    /** Returns whether every partition has recorded its stop, and so accepts writes. */
+    boolean isOpen() {
+        return !states.isEmpty() && states.values().stream().allMatch(state -> state.state() == StateName.STOPPED);
+    }
+
+    /** Returns whether a partition has started to replicate in this generation. */
+    boolean hasReplicated() {
+        return states.values().stream().anyMatch(MirroredTopic::hasReplicated);
+    }
+
+    private static boolean hasReplicated(Recorded state) {
+        return state.memory().touch() == Touch.MIRRORED
+                || switch (state.resume()) {
+                    case MIRRORING, EPOCH_FENCING, ULE_RECOVERY, PAUSING, PAUSED -> true;
+                    case UNKNOWN, PREPARING, STOPPING, STOPPED, FAILED -> false;
+                };
+    }
+
+    /** Returns whether every partition that the opposite direction opened is replicated, and none has failed permanently. */
+    boolean replicatesAllOf(MirroredTopic opposite) {
+        return !states.isEmpty()
+                && states.keySet().containsAll(opposite.states.keySet())
+                && states.values().stream().allMatch(state -> {
+                    Failure failure = state.failure();
+                    return hasReplicated(state)
+                            && (failure == null || failure.code().retryable());
+                });
+    }
+
+    /**
+     * Returns whether a plain stop ended this direction before it had replicated every partition that the opposite direction took over.
+     * That cancels a failback. A failover in its place declares that the applications have moved.
+     */
+    public boolean isCancelledFailbackOf(MirroredTopic opposite) {
+        return ending == Ending.STOP && isUnreplicatedSince(opposite);
+    }
+
+    private boolean isUnreplicatedSince(MirroredTopic opposite) {
+        return states.entrySet().stream().anyMatch(own -> {
+            Recorded other = opposite.states.get(own.getKey());
+            return other != null && own.getValue().isUnreplicatedSince(other.mirroredBelowEpoch());
+        });
+    }
+
     /** The older of two opposite mirrors is the one that the operator set up, so its source is the applications' home. */
     boolean isOlderThan(MirroredTopic opposite) {
         return definition.sinceGeneration() < opposite.definition.sinceGeneration();
     }
 
-    /** Returns whether the opposite direction was started after this stop. Leader epochs decide, because the clocks can differ. */
+    /** Returns whether the opposite direction is the one in force. Leader epochs decide, because the clocks can differ. */
     boolean isSucceededBy(MirroredTopic opposite) {
+        if (isFollowing() && opposite.isFollowing()) {
+            // In a loop, the mistaken start is that of the cluster which has been active.
+            return !hasReplicated() && (opposite.hasReplicated() || opposite.isUnreplicatedSince(this));
+        }
         if (isFollowing() || opposite.isFollowing()) {
             return !isFollowing();
         }
-        Recorded other = opposite.first;
+        if (isCancelledFailbackOf(opposite) || opposite.isCancelledFailbackOf(this)) {
+            return isCancelledFailbackOf(opposite);
+        }
+        Recorded first = states.get(0);
+        Recorded other = opposite.states.get(0);
         if (first == null || first.state() != StateName.STOPPED || other == null) {
             return false;
         }

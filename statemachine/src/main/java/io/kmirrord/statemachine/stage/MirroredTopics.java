@@ -19,8 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Reads from a cluster's state and history how the replication of each topic has ended. Pure; to be called on the view's thread. */
 public final class MirroredTopics {
@@ -29,6 +27,9 @@ public final class MirroredTopics {
 
     /** The oldest first. */
     private final List<Failover> failovers;
+
+    /** By topic id and partition. */
+    private final Map<UUID, Map<Integer, Recorded>> states = new HashMap<>();
 
     private record Failover(Operation operation, Set<String> topics) {
         boolean includes(DesiredTopic topic) {
@@ -40,6 +41,13 @@ public final class MirroredTopics {
     private MirroredTopics(StateView view, String mirror, RecordValue.Mirror definition) {
         this.view = view;
         this.definition = definition;
+        for (PartitionId id : view.partitions()) {
+            if (id.mirror().equals(mirror)) {
+                view.partition(id)
+                        .ifPresent(state -> states.computeIfAbsent(id.topicId(), topic -> new HashMap<>())
+                                .put(id.partition(), state));
+            }
+        }
         this.failovers = view.operations(mirror).entrySet().stream()
                 .filter(one -> ending(one.getValue()).equals(Optional.of(Ending.FAILOVER)) && !isRejected(one.getKey()))
                 .map(one ->
@@ -80,10 +88,10 @@ public final class MirroredTopics {
 
     private MirroredTopic read(DesiredTopic topic) {
         if (topic.state() != Desired.STOPPED) {
-            return new MirroredTopic(definition, topic, Ending.NONE, topic.generation(), false, first(topic));
+            return new MirroredTopic(definition, topic, Ending.NONE, topic.generation(), false, states(topic));
         }
         if (view.isDrilled(topic)) {
-            return new MirroredTopic(definition, topic, Ending.DRILL, topic.atMs(), false, first(topic));
+            return new MirroredTopic(definition, topic, Ending.DRILL, topic.atMs(), false, states(topic));
         }
         Optional<Operation> stop = stop(topic);
         return new MirroredTopic(
@@ -92,7 +100,7 @@ public final class MirroredTopics {
                 stop.flatMap(MirroredTopics::ending).orElse(Ending.STOP),
                 Math.max(topic.atMs(), stop.map(Operation::atMs).orElse(0L)),
                 stop.filter(Operation::tracksStandby).isPresent(),
-                first(topic));
+                states(topic));
     }
 
     /**
@@ -129,11 +137,10 @@ public final class MirroredTopics {
                 .isPresent();
     }
 
-    private @Nullable Recorded first(DesiredTopic topic) {
-        return Stream.<UUID>ofNullable(topic.topicId())
-                .flatMap(id -> view.partition(new PartitionId(topic.mirror(), id, 0)).stream())
-                .filter(state -> state.id().generation() == topic.generation())
-                .findFirst()
-                .orElse(null);
+    /** The state of an earlier generation can be that of a partition which no longer exists. */
+    private Map<Integer, Recorded> states(DesiredTopic topic) {
+        Map<Integer, Recorded> current = new HashMap<>(states.getOrDefault(topic.topicId(), Map.of()));
+        current.values().removeIf(state -> state.id().generation() != topic.generation());
+        return current;
     }
 }

@@ -7,7 +7,7 @@ public enum Stage {
     MIRRORING,
     /** The source is active, and the destination is open for a test. */
     DRILL,
-    /** The destination took over in a failover, and nothing replicates it. */
+    /** The destination took over in a failover, and no mirror replicates all of its partitions. */
     FAILED_OVER,
     /** The cluster that took over in a failover or after a stop has the former source as its standby. */
     FAILED_BACK,
@@ -16,5 +16,7 @@ public enum Stage {
     /** A switchover or promotion has moved the topic away from the source of the older mirror. */
     MIGRATED,
     /** A plain stop has left both clusters writable, and does not say which one the applications use. */
-    STOPPED
+    STOPPED,
+    /** A command has ended replication, but not every partition is known to accept writes on the destination. */
+    STOPPING
 }

@@ -51,6 +51,8 @@ public record TopicStage(
     public enum Step {
         END_DRILL,
         FAIL_OVER,
+        /** The partitions have not done what the last command requested. */
+        FINISH,
         FAIL_BACK,
         SWITCH_BACK,
         /** A planned move or a stop left no standby, which can be intended. */
@@ -75,21 +77,53 @@ public record TopicStage(
         MirroredTopic latest = opposite != null && reversed ? opposite : own;
         MirroredTopic earlier = reversed ? own : opposite;
         boolean moved = earlier != null && !earlier.isFollowing() && earlier.ending() != Ending.DRILL;
-        Stage stage = stage(latest, moved ? earlier : null);
-        Standby standby = standby(latest, contact);
+        MirroredTopic move = moved ? earlier : null;
+        boolean finished = isFinished(latest, move);
+        Stage stage = finished ? stage(latest, move) : unfinished(latest, move);
+        Standby standby = finished ? standby(latest, contact) : Standby.ABSENT;
+
         boolean atHome = earlier == null || latest.isOlderThan(earlier);
+        Step next = finished || stage == Stage.MIRRORING ? next(stage, standby, atHome) : Step.FINISH;
+
         boolean tookOver = !latest.isFollowing() && stage != Stage.DRILL;
-        long sinceMs =
-                earlier != null && moved ? earlier.sinceMs() : latest.desired().generation();
+        long sinceMs = move != null ? move.sinceMs() : latest.desired().generation();
         return new TopicStage(
                 stage,
-                stage == Stage.STOPPED ? null : tookOver == reversed ? Cluster.SOURCE : Cluster.DESTINATION,
+                stage == Stage.STOPPED || stage == Stage.STOPPING
+                        ? null
+                        : tookOver == reversed ? Cluster.SOURCE : Cluster.DESTINATION,
                 tookOver ? latest.sinceMs() : sinceMs,
                 standby,
                 contact == Contact.READ || (contact == Contact.REPLICATING && own.isFollowing()),
-                own.isFollowing() && contact == Contact.LOST ? Step.FAIL_OVER : next(stage, standby, atHome),
+                own.isFollowing() && contact == Contact.LOST ? Step.FAIL_OVER : next,
                 latest,
                 reversed);
+    }
+
+    /** Returns whether the opposite direction has replicated this cluster since its stop, so that a failover needs no failback. */
+    public boolean isFailedBack() {
+        return reversed && next != Step.FINISH;
+    }
+
+    /** A desired state is not evidence (I12), so the partitions must have reached it. A drill leaves the source active either way. */
+    private static boolean isFinished(MirroredTopic latest, @Nullable MirroredTopic move) {
+        if (latest.isFollowing()) {
+            return move == null ? latest.hasReplicated() : latest.replicatesAllOf(move);
+        }
+        return latest.ending() == Ending.DRILL || latest.isOpen();
+    }
+
+    /** A topic whose reverse mirror does not replicate yet stays at the stage of its move. */
+    private static Stage unfinished(MirroredTopic latest, @Nullable MirroredTopic move) {
+        if (!latest.isFollowing()) {
+            return Stage.STOPPING;
+        }
+        if (move == null) {
+            return Stage.MIRRORING;
+        }
+        return move.ending() == Ending.FAILOVER || move.ending() == Ending.STOP
+                ? Stage.FAILED_OVER
+                : planned(move, latest);
     }
 
     /** @param move the opposite direction, if its end made the source of {@code latest} active */
@@ -125,9 +159,11 @@ public record TopicStage(
     private static Step next(Stage stage, Standby standby, boolean atHome) {
         return switch (stage) {
             case DRILL -> Step.END_DRILL;
+            case STOPPING -> Step.FINISH;
+            case MIRRORING -> Step.CHECK;
             case FAILED_OVER -> Step.FAIL_BACK;
             case FAILED_BACK -> atHome ? Step.CHECK : Step.SWITCH_BACK;
-            case MIRRORING, SWITCHED_BACK, MIGRATED, STOPPED ->
+            case SWITCHED_BACK, MIGRATED, STOPPED ->
                 switch (standby) {
                     case PRESENT -> Step.CHECK;
                     case ABSENT -> Step.CONSIDER_FAILBACK;

@@ -23,6 +23,7 @@ import io.kmirrord.cli.plan.FromScratch;
 import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statemachine.stage.MirroredTopic;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -123,10 +125,12 @@ public final class ClusterPair implements AutoCloseable {
     }
 
     private static Side side(PairedCluster cluster, List<MirrorSnapshot> mirrors, Set<String> topics) {
+        Map<UUID, MirroredTopic> directions = mirrors.isEmpty() ? Map.of() : cluster.directions();
         return cluster.look(lookup -> new Side(
                 cluster.name(),
                 lookup.clusterId(),
                 mirrors,
+                directions,
                 lookup.describe(topics),
                 lookup.fencedBrokers(),
                 cluster.caller()));

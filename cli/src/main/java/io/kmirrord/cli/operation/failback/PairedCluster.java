@@ -11,11 +11,14 @@ import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.PermissionCheck;
 import io.kmirrord.cli.plan.CheckPlan;
 import io.kmirrord.statemachine.permission.Grantee;
+import io.kmirrord.statemachine.stage.MirroredTopic;
+import io.kmirrord.statemachine.stage.MirroredTopics;
 import io.kmirrord.statetopic.kafka.Login;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +81,13 @@ public final class PairedCluster implements AutoCloseable {
 
     public List<MirrorSnapshot> mirrors() {
         return hasState() ? change(read -> read.readToEnd(view -> MirrorSnapshot.of(view, view.mirrors()))) : List.of();
+    }
+
+    /** Returns the topics of all mirrors by id. The cluster must have a state topic. */
+    Map<UUID, MirroredTopic> directions() {
+        return change(read -> read.read(view -> MirroredTopics.byId(view.mirrors().stream()
+                .flatMap(mirror -> MirroredTopics.of(view, mirror).stream())
+                .toList())));
     }
 
     public <T> T look(Function<TopicLookup, T> question) {

@@ -9,7 +9,8 @@ import io.kmirrord.statemachine.view.Skipped;
  * The reason why an item is not started, or differs from the source. Immutable.
  *
  * @param text names the invalid value, the accepted values and the remedy
- * @param untilDown whether it is caused only by nodes that would be exempt if Kafka reported them as down; see {@link DownWait}
+ * @param untilDown whether it is caused only by nodes that would be exempt if Kafka reported them as down, or by an election or a stop
+ *     in progress; see {@link DownWait}
  * @param clauses the parts of the text, for summaries
  */
 public record Refusal(RefusalCode code, String text, boolean untilDown, Clauses clauses) {

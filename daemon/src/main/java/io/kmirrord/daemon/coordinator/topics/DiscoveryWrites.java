@@ -160,7 +160,10 @@ record DiscoveryWrites(
      * @param create the topics that were claimed earlier
      */
     private List<String> start(List<SourceTopic> create) {
+        Map<String, List<String>> loops = Loops.find(calls, plan.start()).mirrors();
+        loops.forEach((topic, mirrors) -> notes.topic(topic, Loops.deletedHere(topic, mirrors)));
         List<SourceTopic> all = new ArrayList<>(plan.start());
+        all.removeIf(topic -> loops.containsKey(topic.name()));
         all.addAll(create);
         SourceConfigs configs =
                 SourceConfigs.read(calls, settings.configs(), all).withReplicas(calls, facts.definition());

@@ -88,7 +88,8 @@ record LocalRecords(
                 && stopped.state() == StateName.STOPPED
                 && stopped.openedAt() > 0
                 && !(source instanceof SourcePosition.Known known
-                        && stopped.isReplicatedBy(known.lme(), known.lmo(), known.mirroredBelowEpoch()));
+                        && (stopped.isReplicatedBy(known.lme(), known.lmo(), known.mirroredBelowEpoch())
+                                || stopped.isUnreplicatedSince(known.mirroredBelowEpoch())));
     }
 
     /** Returns whether the source reported its position. It does not if it is unreadable or still mirrors from the destination. */
@@ -137,8 +138,8 @@ record LocalRecords(
 
     /** Describes the records that the start would truncate, without advice. */
     String text() {
-        String uncounted = "the records written on the destination could not be counted in "
-                + Plural.of(unknown, "partition") + ", which will fail rather than be truncated";
+        String uncounted =
+                "the records written on the destination could not be counted in " + Plural.of(unknown, "partition");
         if (tails.isEmpty()) {
             return unknown == 0 ? "no records written on the destination would be truncated" : uncounted;
         }

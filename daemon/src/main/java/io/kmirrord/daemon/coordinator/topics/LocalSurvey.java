@@ -9,6 +9,7 @@ import io.kmirrord.bridge.truncation.TruncationForecast;
 import io.kmirrord.bridge.truncation.TruncationQuery;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.PartitionMaps;
@@ -30,12 +31,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the records that clients wrote to topics that are about to start and already exist on the destination. It only reads offsets and
@@ -43,7 +43,6 @@ import org.slf4j.LoggerFactory;
  * Blocks.
  */
 final class LocalSurvey {
-    private static final Logger LOG = LoggerFactory.getLogger(LocalSurvey.class);
 
     private final MirrorCalls calls;
     /** When both clusters last had the same records. */
@@ -51,6 +50,11 @@ final class LocalSurvey {
 
     /** The partitions that were empty at the later stop of both clusters. */
     private final Set<TopicPartition> emptyAtStop = new HashSet<>();
+
+    /** The partitions that the source took over last, so that their start is a failback. */
+    private final Set<TopicPartition> failedOver = new HashSet<>();
+    /** Why the records of a partition could not be counted. */
+    private final SortedMap<TopicPartition, Refusal> uncounted = new TreeMap<>(PartitionMaps.BY_NAME);
 
     private final Map<TopicPartition, PartitionId> ids = new HashMap<>();
     private final Map<TopicPartition, Integer> leaders = new HashMap<>();
@@ -108,6 +112,65 @@ final class LocalSurvey {
         return mayWait && !ids.keySet().stream().allMatch(known::isOpen)
                 ? Optional.empty()
                 : Optional.of(survey(known));
+    }
+
+    /**
+     * Rejects a start unless {@link #run} has counted every partition. Otherwise the topic would be fenced, and only then fail for lack of
+     * a confirmation.
+     *
+     * @throws RefusedException SOURCE_UNREACHABLE, REVERSE_NOT_STOPPED, REPLICAS_NOT_READY
+     */
+    void requireCounted() {
+        if (!uncounted.isEmpty()) {
+            Refusal first = uncounted.firstEntry().getValue();
+            List<String> names =
+                    uncounted.keySet().stream().map(TopicPartition::toString).toList();
+            throw new RefusedException(new Refusal(
+                    first.code(),
+                    "cannot determine what the start would truncate in "
+                            + NameList.of(names).stored() + ": " + first.text() + ". No topic was changed; "
+                            + first.code().remedy().replace("MIRROR", calls.mirror()),
+                    first.untilDown()));
+        }
+    }
+
+    /** A stop or an election usually ends within seconds, so the rejection waits for it. */
+    private static Refusal whyUncounted(SourcePosition position) {
+        return switch (position) {
+            case SourcePosition.Unreadable unreadable ->
+                new Refusal(RefusalCode.SOURCE_UNREACHABLE, unreadable.detail());
+            case SourcePosition.Loop loop ->
+                new Refusal(
+                        RefusalCode.MIRROR_LOOP,
+                        "the source has just started mirror " + loop.mirrors().get(0));
+            case SourcePosition.ReverseNotStopped reverse ->
+                new Refusal(
+                        RefusalCode.REVERSE_NOT_STOPPED,
+                        "mirror " + reverse.mirror() + " on the source is " + reverse.state(),
+                        true);
+            case SourcePosition.Known _, SourcePosition.Absent _, SourcePosition.Skipped _ ->
+                new Refusal(RefusalCode.REPLICAS_NOT_READY, "no leader has reported the log's offsets", true);
+        };
+    }
+
+    /**
+     * Returns the partitions that would fail behind their fence without {@code --overwrite-local}, on a cluster that may be active. After a
+     * drill and in a failback, the cluster is known to be the standby, and one such partition must not hold up the others.
+     */
+    List<String> emptied(TruncationForecast forecast) {
+        List<TopicPartition> emptied = ids.keySet().stream()
+                .filter(partition -> !failedOver.contains(partition) && !emptyAtStop.contains(partition))
+                .filter(partition -> forecast.obstacles()
+                                .getOrDefault(partition.toString(), Obstacle.NONE)
+                                .kind()
+                        == Obstacle.Kind.FROM_SCRATCH)
+                .toList();
+        Set<String> drilled =
+                emptied.isEmpty() ? Set.of() : calls.state().readOwn(view -> view.drilled(calls.mirror()));
+        return emptied.stream()
+                .filter(partition -> !drilled.contains(partition.topic()))
+                .map(TopicPartition::toString)
+                .toList();
     }
 
     /**
@@ -196,7 +259,7 @@ final class LocalSurvey {
 
     /**
      * The source is queried for partitions with local writes, which it may have mirrored from the destination, and for the first partition
-     * of each stopped topic, which shows the cluster that took the topic over last.
+     * of each topic, which shows the cluster that took the topic over last.
      */
     private LocalRecords survey(Known known) {
         Map<TopicPartition, CompletableFuture<SourcePosition>> requested = new HashMap<>();
@@ -205,7 +268,7 @@ final class LocalSurvey {
             if (known.isWritten(partition)) {
                 led.put(partition, leaders.getOrDefault(partition, -1));
             }
-            if (known.isWritten(partition) || showsTakeover(known, partition)) {
+            if (known.isWritten(partition) || partition.partition() == 0) {
                 requested.put(partition, calls.parts().source().position(id, partition.topic()));
             }
         });
@@ -217,7 +280,7 @@ final class LocalSurvey {
             try {
                 positions.put(partition, await(() -> answer));
             } catch (NoAnswerException e) {
-                LOG.debug("mirror {}: the source reports no position for {}", calls.mirror(), partition, e);
+                positions.put(partition, new SourcePosition.Unreadable(String.valueOf(e.getMessage())));
             }
         });
         known.stops()
@@ -228,15 +291,18 @@ final class LocalSurvey {
         positions.forEach((partition, position) -> {
             if (position instanceof SourcePosition.Known stop) {
                 contactsMs.merge(partition, stop.contactMs(), Math::max);
-            }
-            if (wasEmpty(known.stops().get(partition), position)) {
-                emptyAtStop.add(partition);
+                if (!LocalRecords.isTakenOver(known.stops().get(partition), position)) {
+                    failedOver.add(partition);
+                }
             }
         });
+        ids.keySet().stream()
+                .filter(partition -> wasEmpty(known.stops().get(partition), positions.get(partition)))
+                .forEach(emptyAtStop::add);
         return records(known, positions, logs);
     }
 
-    private static boolean wasEmpty(@Nullable Recorded stop, SourcePosition source) {
+    private static boolean wasEmpty(@Nullable Recorded stop, @Nullable SourcePosition source) {
         if (stop != null && LocalRecords.isTakenOver(stop, source)) {
             return Objects.requireNonNullElse(stop.position(), Position.NOTHING).wasEmpty();
         }
@@ -254,10 +320,10 @@ final class LocalSurvey {
         List<LocalRecords.Tail> tails = new ArrayList<>();
         Map<TopicPartition, Long> ends = new HashMap<>();
         Set<String> takenOver = new HashSet<>();
-        int unknown = 0;
+
         for (TopicPartition partition : ids.keySet()) {
             Long end = known.ends().get(partition);
-            SourcePosition position = positions.get(partition);
+            SourcePosition position = positions.getOrDefault(partition, new SourcePosition.Absent());
             DestinationAccess.LogFigures log = logs.get(partition);
             if (!known.isOpen(partition)) {
                 continue;
@@ -266,22 +332,18 @@ final class LocalSurvey {
                     && LocalRecords.isTakenOver(known.stops().get(partition), position)) {
                 takenOver.add(partition.topic());
             }
-            if (end != null && !known.isWritten(partition)) {
-                ends.put(partition, end);
-            } else if (end == null || log == null || !LocalRecords.isAnswer(position)) {
-                // Records that cannot be counted now were not shown to the operator, so the partition requests its own
-                // confirmation if it must truncate.
+            if (end == null || (known.isWritten(partition) && log == null) || !LocalRecords.isAnswer(position)) {
                 ends.put(partition, 0L);
-                unknown++;
+                uncounted.put(partition, whyUncounted(position));
             } else {
                 ends.put(partition, end);
                 long from = LocalRecords.from(known.stops().get(partition), position);
-                if (end > Math.max(from, log.start())) {
+                if (log != null && end > Math.max(from, log.start())) {
                     tails.add(new LocalRecords.Tail(partition, from, end, log));
                 }
             }
         }
-        return new LocalRecords(ends, tails, takenOver, unknown, cuts(known, tails, takenOver));
+        return new LocalRecords(ends, tails, takenOver, uncounted.size(), cuts(known, tails, takenOver));
     }
 
     /** A topic that was taken over on the destination is truncated to where mirroring stopped, which is below its mark. */

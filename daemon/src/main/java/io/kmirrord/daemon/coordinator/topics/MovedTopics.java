@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
+import static io.kmirrord.daemon.shard.Calls.await;
+
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.job.Refusal;
+import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.NameList;
+import io.kmirrord.statemachine.stage.MirroredTopic;
+import io.kmirrord.statemachine.stage.MirroredTopics;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -19,13 +24,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the topics that a start without {@code --topics} skips, because their applications have moved to the destination. A quiet one has
  * no records that would need a confirmation, but it would become read-only and lose its group offsets. Stateless.
  */
 public final class MovedTopics {
+    private static final Logger LOG = LoggerFactory.getLogger(MovedTopics.class);
+
     private MovedTopics() {}
 
     /**
@@ -42,7 +53,12 @@ public final class MovedTopics {
             Map<String, DestinationAccess.Topic> destination,
             boolean mayWait) {
         Set<String> planned = calls.state().readOwn(view -> read(view, facts, false));
-        Set<String> moved = facts.isOver() ? planned : calls.state().readOwn(view -> read(view, facts, true));
+        Set<String> cancelled = afterCancelledFailback(calls, facts);
+        planned.addAll(cancelled);
+        Set<String> moved = new HashSet<>(planned);
+        if (!facts.isOver()) {
+            moved.addAll(calls.state().readOwn(view -> read(view, facts, true)));
+        }
         List<SourceTopic> candidates = matching.stream()
                 .filter(topic -> {
                     DestinationAccess.Topic there = destination.get(topic.name());
@@ -58,11 +74,36 @@ public final class MovedTopics {
                         .distinct()
                         .count()
                 == 1;
-        if (facts.isOver() && together && candidates.size() == matching.size()) {
+        if (facts.isOver() && cancelled.isEmpty() && together && candidates.size() == matching.size()) {
             return Optional.of(Set.of());
         }
         // A topic that the source has taken back since is a standby again.
         return new LocalSurvey(calls, candidates, destination).run(mayWait).map(local -> skipped(local, planned));
+    }
+
+    /** Returns the topics whose failback was cancelled. Starting that failback showed that the failover was no drill. */
+    private static Set<String> afterCancelledFailback(MirrorCalls calls, MirrorFacts facts) {
+        if (facts.own().values().stream().noneMatch(own -> own.state() == Desired.STOPPED)) {
+            return Set.of();
+        }
+        Map<UUID, MirroredTopic> opposite;
+        try {
+            opposite = MirroredTopics.byId(await(() -> calls.parts().source().opposite(calls.mirror())));
+        } catch (NoAnswerException e) {
+            // The survey of the local records reads the same topic, and rejects the start.
+            LOG.debug("mirror {}: cannot check the source for cancelled failbacks", calls.mirror(), e);
+            return Set.of();
+        }
+        return calls.state().readOwn(view -> MirroredTopics.of(view, calls.mirror())).stream()
+                .filter(own -> {
+                    MirroredTopic reverse = opposite.get(own.desired().topicId());
+                    return reverse != null
+                            && !own.isFollowing()
+                            && own.ending() != MirroredTopic.Ending.DRILL
+                            && reverse.isCancelledFailbackOf(own);
+                })
+                .map(own -> own.desired().topic())
+                .collect(Collectors.toSet());
     }
 
     /** Returns the rejection of a start that would leave a stopped mirror as it is; null for any other. */

@@ -16,20 +16,25 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Effects of a start's truncations on the destination's clients, and the confirmations that they require. Immutable. */
-record StartConsent(LocalRecords local, TruncationForecast forecast, TruncatedReaders groups) {
+/**
+ * Effects of a start's truncations on the destination's clients, and the confirmations that they require. Immutable.
+ *
+ * @param emptied see {@link LocalSurvey#emptied}
+ */
+record StartConsent(LocalRecords local, TruncationForecast forecast, List<String> emptied, TruncatedReaders groups) {
 
     /** Finds the affected groups; blocks. Groups that cannot be checked are reported, and do not prevent a start. */
-    static StartConsent read(MirrorCalls calls, LocalRecords local, TruncationForecast forecast) {
+    static StartConsent read(MirrorCalls calls, LocalRecords local, TruncationForecast forecast, List<String> emptied) {
         try {
             return new StartConsent(
                     local,
                     forecast,
+                    emptied,
                     TruncatedReaders.find(
                             List.of(calls.parts().groups(), calls.parts().shares()), local.cuts()));
         } catch (NoAnswerException e) {
             return new StartConsent(
-                    local, forecast, new TruncatedReaders(List.of(), List.of(String.valueOf(e.getMessage()))));
+                    local, forecast, emptied, new TruncatedReaders(List.of(), List.of(String.valueOf(e.getMessage()))));
         }
     }
 
@@ -53,7 +58,8 @@ record StartConsent(LocalRecords local, TruncationForecast forecast, TruncatedRe
     Refusal refusal(String mirror, StartRequest request) {
         boolean records = local.written() > request.confirmedLoss();
         boolean consumers = !groups.activeGroups().isEmpty() && !request.confirmConsumers();
-        if (!records && !consumers) {
+        boolean empties = !emptied.isEmpty() && !request.overwriteLocal();
+        if (!records && !empties && !consumers) {
             return null;
         }
         List<String> causes = new ArrayList<>();
@@ -61,6 +67,10 @@ record StartConsent(LocalRecords local, TruncationForecast forecast, TruncatedRe
         if (records) {
             causes.add(local.text());
             steps.add("confirm with --confirm-loss " + local.written());
+        }
+        if (empties) {
+            causes.add(NameList.of(emptied).stored() + " would have to be emptied and replicated from scratch");
+            steps.add("pass --overwrite-local");
         }
         if (consumers) {
             causes.add(
@@ -70,7 +80,7 @@ record StartConsent(LocalRecords local, TruncationForecast forecast, TruncatedRe
             steps.add("stop those consumers or pass --confirm-consumers");
         }
         return new Refusal(
-                records ? RefusalCode.LOCAL_RECORDS : RefusalCode.ACTIVE_CONSUMERS,
+                records || empties ? RefusalCode.LOCAL_RECORDS : RefusalCode.ACTIVE_CONSUMERS,
                 String.join("; ", causes) + ". " + condition(mirror) + String.join(", and ", steps));
     }
 

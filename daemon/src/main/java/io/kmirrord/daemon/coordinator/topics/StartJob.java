@@ -74,13 +74,18 @@ public final class StartJob {
         this.discovery = discovery;
     }
 
-    /** The request that is being served. */
+    /**
+     * The request that is being served.
+     *
+     * @param ahead whether the clusters may still change their roles before the start
+     */
     private record Start(
             RecordKey.Request key,
             DaemonRequest.StartRequest request,
             MirrorFacts facts,
             MirrorSettings settings,
-            StartScope scope) {
+            StartScope scope,
+            boolean ahead) {
 
         /** Returns whether the request is a dry run. */
         boolean isPreview() {
@@ -117,7 +122,7 @@ public final class StartJob {
         if (facts == null || key == null) {
             return null;
         }
-        RecordValue.Outcome outcome = outcome(key, facts);
+        RecordValue.Outcome outcome = outcome(key, facts, false);
         if (outcome == null) {
             return CHECK_AGAIN;
         }
@@ -126,13 +131,18 @@ public final class StartJob {
         return Duration.ZERO;
     }
 
-    /** Serves one of the requests in {@code facts}; returns null if it has to be repeated after {@link #CHECK_AGAIN}. */
+    /** Serves the preview of a check. That ignores the source's mirrors, because a reverse mirror is checked before they stop. */
     RecordValue.@Nullable Outcome outcome(RecordKey.Request key, MirrorFacts facts) {
+        return outcome(key, facts, true);
+    }
+
+    /** Serves one of the requests in {@code facts}; returns null if it has to be repeated after {@link #CHECK_AGAIN}. */
+    private RecordValue.@Nullable Outcome outcome(RecordKey.Request key, MirrorFacts facts, boolean ahead) {
         DaemonRequest.StartRequest request =
                 Objects.requireNonNull(facts.starts().get(key)).start();
         long checkedMs = calls.nowMs();
         try {
-            return serve(key, request, facts);
+            return serve(parse(key, request, facts, ahead));
         } catch (NotYetException e) {
             return null;
         } catch (RefusedException e) {
@@ -155,8 +165,9 @@ public final class StartJob {
         return new RecordValue.Outcome(done, message, -1, 0, details);
     }
 
-    private RecordValue.Outcome serve(RecordKey.Request key, DaemonRequest.StartRequest request, MirrorFacts facts) {
-        Start start = parse(key, request, facts);
+    private RecordValue.Outcome serve(Start start) {
+        DaemonRequest.StartRequest request = start.request();
+        MirrorFacts facts = start.facts();
         DestinationAccess.Nodes nodes = start.begun() ? null : checkNodes(request);
         Refusal untiered = start.begun() ? null : calls.checkTieredSupport(start.settings());
         if (untiered != null) {
@@ -186,17 +197,13 @@ public final class StartJob {
             throw new RefusedException(decision.refusal());
         }
         StartPlan plan = Objects.requireNonNull(decision.plan());
-        LocalSurvey survey = new LocalSurvey(calls, plan.start(), there.topics());
-        LocalRecords local = survey.run(!expiresWithin(TO_BEGIN, request)).orElseThrow(NotYetException::new);
+        StartConsent consent = consent(start, plan, source, there);
         Map<String, Map<Integer, Long>> chosen = ChosenStarts.read(calls, plan.start(), request.fromMs());
-        // Checked before any topic is fenced, so that clients can keep writing if the start was a mistake.
-        StartConsent consent = StartConsent.read(
-                calls, local, start.begun() ? new TruncationForecast(Map.of()) : survey.forecast(local));
         Refusal loss = plan.start().isEmpty()
                 ? MovedTopics.nothingElse(facts, plan)
                 : consent.refusal(calls.mirror(), request);
         if (start.isPreview()) {
-            LocalSurvey.requireTruncatable(calls, local);
+            LocalSurvey.requireTruncatable(calls, consent.local());
             if (nodes != null) {
                 new ProducerIdJob(calls, nodes, request.expiresMs()).check(source.clusterId());
             }
@@ -213,6 +220,32 @@ public final class StartJob {
         return write(start, source, plan, consent, chosen, replaced);
     }
 
+    /**
+     * Finds what the start would truncate, and rejects it if that is unknown. This precedes every fence, so that clients can keep writing
+     * if the start was a mistake.
+     */
+    private StartConsent consent(Start start, StartPlan plan, SourceTopics source, DestinationAccess.Described there) {
+        boolean decides = !start.ahead() && !start.begun();
+        if (decides) {
+            List<SourceTopic> selected = new ArrayList<>(plan.start());
+            if (start.facts().isOver()) {
+                // Skipping the moved topics would let the start of one other topic revive the whole mirror.
+                plan.moved()
+                        .forEach(topic -> selected.add(
+                                Objects.requireNonNull(source.topics().get(topic))));
+            }
+            Loops.find(calls, selected).requireNone();
+        }
+        LocalSurvey survey = new LocalSurvey(calls, plan.start(), there.topics());
+        LocalRecords local =
+                survey.run(!expiresWithin(TO_BEGIN, start.request())).orElseThrow(NotYetException::new);
+        if (decides) {
+            survey.requireCounted();
+        }
+        TruncationForecast forecast = start.begun() ? new TruncationForecast(Map.of()) : survey.forecast(local);
+        return StartConsent.read(calls, local, forecast, survey.emptied(forecast));
+    }
+
     private Set<String> moved(Start start, SourceTopics source, DestinationAccess.Described there) {
         if (!start.request().includes().isEmpty()) {
             return Set.of();
@@ -222,7 +255,7 @@ public final class StartJob {
                 .orElseThrow(NotYetException::new);
     }
 
-    private Start parse(RecordKey.Request key, DaemonRequest.StartRequest request, MirrorFacts facts) {
+    private Start parse(RecordKey.Request key, DaemonRequest.StartRequest request, MirrorFacts facts, boolean ahead) {
         try {
             MirrorSettings settings = MirrorSettings.parse(facts.definition().config());
             StartScope scope = StartScope.of(facts.definition(), request);
@@ -232,7 +265,7 @@ public final class StartJob {
                         "mirror '" + calls.mirror()
                                 + "' has no topics yet; specify topic names or a pattern such as 'orders-.*'");
             }
-            return new Start(key, request, facts, settings, scope);
+            return new Start(key, request, facts, settings, scope, ahead);
         } catch (SettingsException e) {
             throw new RefusedException(RefusalCode.BAD_SETTINGS, String.join("; ", e.problems()));
         } catch (IllegalArgumentException e) {

@@ -74,7 +74,7 @@ public final class StandbyCheck {
                     return id != null
                             && existing.containsKey(id)
                             && !TopicStage.of(topic, opposite.get(id), TopicStage.Contact.NONE)
-                                    .reversed();
+                                    .isFailedBack();
                 })
                 .count();
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -79,6 +80,16 @@ final class DiscoveryTest {
 
     private Desired desired(String topic) {
         return site.topic.ask(view -> view.desired("m", topic)).orElseThrow().state();
+    }
+
+    @Test
+    void aTopicThatTheSourceReplicatesFromThisClusterIsNotRecreated() {
+        site.source.position(new SourcePosition.Loop(List.of("back")));
+        site.source.topic("b", B, 1);
+
+        awaitReported("MIRROR_LOOP");
+
+        assertThat(site.states.facts("m").own()).containsOnlyKeys("a");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.kmirrord.daemon.sync.groups.GroupList;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Memory;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.SourcePosition;
@@ -30,6 +31,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a start truncates records that clients wrote on the destination only after the operator confirms it. */
 final class LocalRecordsTest {
@@ -132,14 +135,38 @@ final class LocalRecordsTest {
         assertThat(ask("s2", start(0)).done()).isTrue();
     }
 
-    /** If the source cannot report its position, the decision is left to the partition, which reads the logs. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 10})
+    void noConfirmationStartsATopicThatTheSourceReplicatesFromThisCluster(long written) {
+        site.source.position(new SourcePosition.Loop(List.of("back")));
+        site.destination.write("a", 1, written);
+        int revision = site.states.facts("m").revision();
+
+        assertThat(List.of(ask("s1", start(1_000, true)), preview("s2", 1_000))).allSatisfy(outcome -> {
+            assertThat(outcome.done()).isFalse();
+            assertThat(outcome.details()).containsEntry("code", "MIRROR_LOOP");
+            assertThat(outcome.message()).contains("mirror back").doesNotContain("stop", "--confirm");
+        });
+        assertThat(isStarted()).isFalse();
+        assertThat(site.states.facts("m").revision()).isEqualTo(revision);
+    }
+
     @Test
-    void uncountedRecordsAreNotConfirmed() {
-        site.source.position(new SourcePosition.ReverseNotStopped("back", "MIRRORING"));
+    void aStartIsRejectedIfTheSourcesStopOutlastsIt() {
+        site.source.position(new SourcePosition.ReverseNotStopped("back", "STOPPING"));
         site.destination.write("a", 1, 10);
-        assertThat(ask("s1", start(0)).done()).isTrue();
-        assertThat(site.topic.ask(view -> view.desired("m", "a")).orElseThrow().seenEnds())
-                .isEqualTo(Map.of(0, 0L, 1, 0L));
+        DaemonRequest.StartRequest expiring = new DaemonRequest.StartRequest(
+                List.of("a"),
+                List.of(),
+                7,
+                false,
+                false,
+                10,
+                DaemonRequest.StartRequest.EARLIEST,
+                site.clock.get() + 4_000);
+
+        assertThat(ask("s1", expiring).details()).containsEntry("code", "REVERSE_NOT_STOPPED");
+        assertThat(isStarted()).isFalse();
     }
 
     private RecordValue.Outcome preview(String id, long confirmedLoss) {
@@ -148,17 +175,46 @@ final class LocalRecordsTest {
 
     @Test
     void aConfirmedPreviewStillCountsTheRecords() {
-        site.destination.write("a", 0, 30);
+        site.source.position(new SourcePosition.Known(5, 1_000, 0));
+        site.destination.write("a", 0, 1_030);
         RecordValue.Outcome shown = preview("s1", 30);
         assertThat(shown.message()).startsWith("would start a; 30 records in 1 partition");
         assertThat(shown.details()).doesNotContainKey("would be rejected");
     }
 
-    @Test
-    void aPreviewDoesNotReportUncountedRecordsAsNone() {
+    @ParameterizedTest
+    @ValueSource(longs = {0, 10})
+    void anExistingTopicDoesNotStartWhileTheSourcesStateIsUnreadable(long written) {
         site.source.position(new SourcePosition.Unreadable("not authorized"));
-        site.destination.write("a", 1, 10);
-        assertThat(preview("s1", 0).message()).contains("could not be counted in 1 partition");
+        site.destination.write("a", 1, written);
+
+        assertThat(List.of(ask("s1", start(10)), preview("s2", 10))).allSatisfy(outcome -> {
+            assertThat(outcome.details()).containsEntry("code", "SOURCE_UNREACHABLE");
+            assertThat(outcome.message()).contains("would truncate in a-0", "not authorized", "`mirrorctl check m`");
+        });
+        assertThat(isStarted()).isFalse();
+    }
+
+    @Test
+    void aLogThatWouldBeEmptiedIsNotFencedWithoutConsent() {
+        site.destination.write("a", 0, 30);
+
+        assertThat(ask("s1", start(30)).message()).contains("a-0 would have to be emptied", "pass --overwrite-local");
+        assertThat(isStarted()).isFalse();
+    }
+
+    @Test
+    void aFailbackStartsAlthoughALogWouldBeEmptied() {
+        truncationMeets(new Obstacle(Obstacle.Kind.FROM_SCRATCH, "broker 2 has compacted it"));
+        assertThat(ask("s1", start(200)).done()).isTrue();
+    }
+
+    /** The stop that cancelled it has the epoch of the source's, and the position of the switchover before. */
+    @Test
+    void aCancelledFailbackTakesNothingOver() {
+        SourcePosition source = new SourcePosition.Known(5, 300, 0, 0, E, 0, OffsetGaps.NONE);
+        assertThat(LocalRecords.isTakenOver(stopped(100), source)).isFalse();
+        assertThat(LocalRecords.from(stopped(100), source)).isEqualTo(300);
     }
 
     @Test

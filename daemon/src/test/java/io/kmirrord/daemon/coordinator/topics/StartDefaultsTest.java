@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The topics and replicas of a start without `--topics`. The destination has three brokers. */
 final class StartDefaultsTest {
@@ -179,6 +180,20 @@ final class StartDefaultsTest {
         site.destination.write("a", 0, 102);
 
         assertThat(start(1).details()).containsEntry("topics", started);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"failover", "promote", "switchover", "stop"})
+    void aNewTopicDoesNotReviveAMirrorThatWasReversed(String verb) {
+        stoppedBy(verb, true);
+        site.source.position(new SourcePosition.Loop(List.of("back")));
+        site.source.topic("b", new UUID(2, 2), 0);
+
+        RecordValue.Outcome outcome = start(0);
+
+        assertThat(outcome.details()).containsEntry("code", "MIRROR_LOOP");
+        assertThat(outcome.message()).startsWith("the source replicates a,b from this cluster");
+        assertThat(site.states.facts("m").isOver()).isTrue();
     }
 
     @Test

@@ -7,12 +7,15 @@ import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.coordinator.States;
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.stage.MirroredTopics;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,10 +52,15 @@ final class StandbyCheckTest {
     }
 
     private void failBackOrders() {
+        failBackOrders(states -> states.state("back", "orders", ORDERS, 0, 9, StateName.MIRRORING));
+    }
+
+    private void failBackOrders(Consumer<States> partitions) {
         FakeStateTopic onSource = new FakeStateTopic();
         States states = new States(onSource);
         states.mirror("back", "here", List.of(".*"), List.of());
         states.desired("back", "orders", ORDERS, 9, 0, Desired.MIRRORING);
+        partitions.accept(states);
         site.source.mirrorBack(onSource.ask(view -> MirroredTopics.from(view, "here")));
     }
 
@@ -71,6 +79,26 @@ final class StandbyCheckTest {
 
         site.source.fail(new IllegalStateException("no response"));
         assertThat(count()).isEqualTo(1);
+    }
+
+    @Test
+    void aFailbackCountsOnlyOnceEveryPartitionReplicates() {
+        site.states.state("m", "orders", ORDERS, 0, 7, StateName.STOPPED);
+        site.states.state("m", "orders", ORDERS, 1, 7, StateName.STOPPED);
+        failBackOrders();
+        assertThat(count()).as("one partition has no state").isEqualTo(2);
+
+        failBackOrders(states -> {
+            states.state("back", "orders", ORDERS, 0, 9, StateName.MIRRORING);
+            states.failed("back", "orders", ORDERS, 1, 9, FailureCode.SALVAGE_FAILED);
+        });
+        assertThat(count()).as("one partition has failed").isEqualTo(2);
+
+        failBackOrders(states -> {
+            states.state("back", "orders", ORDERS, 0, 9, StateName.MIRRORING);
+            states.state("back", "orders", ORDERS, 1, 9, StateName.MIRRORING);
+        });
+        assertThat(count()).isOne();
     }
 
     @Test
