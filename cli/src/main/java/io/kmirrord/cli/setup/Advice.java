@@ -21,20 +21,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists the points that a reviewer must know, and the steps that remain. Reads only whether the supplied credentials exist. */
-record Advice(Site site, Layout layout, Passwords passwords, Map<String, BrokerChanges> brokers) {
+record Advice(Site site, Layout layout, Passwords passwords, Map<String, NodeSettings> nodes) {
     List<String> notes() {
         List<String> notes = new ArrayList<>();
         SetupOptions options = site.options();
-        if (!options.topicsAllowed().equals("*")) {
-            String wider = Stream.of(options.topicsAllowed().split(",", -1))
-                    .map(entry -> entry.replaceFirst("(?<=[^._*-])[._*-].*|(?<![*])$", "*"))
-                    .distinct()
-                    .collect(Collectors.joining(","));
-            notes.add("The bridge allows only the topics " + options.topicsAllowed()
-                    + ", and widening that later needs a rolling restart. To leave room, repeat this command with `--topics-allowed "
-                    + (wider.equals(options.topicsAllowed()) ? "" : Commands.word(wider) + "` or `--topics-allowed ")
-                    + "'*'`.");
-        }
+        nodes.values().stream()
+                .map(NodeSettings::topicsAllowed)
+                .distinct()
+                .forEach(allowed -> notes.add(
+                        allowed.equals("*")
+                                ? "The bridge allows all topics, so adding one needs no restart. Whoever controls a daemon or the operator role can then close, overwrite or empty any topic of its cluster. To harden that, list the topics with `--topics-allowed`."
+                                : "The bridge allows only the topics " + allowed
+                                        + ". Changing that with `--topics-allowed` needs a rolling restart."));
         List<String> unmatched = options.topics().unmatchedBy(site.source().topics());
         if (!unmatched.isEmpty()) {
             notes.add("No topic on " + options.source() + " matches " + String.join(", ", unmatched) + " yet.");
@@ -58,7 +56,7 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, BrokerC
                     + ClusterFacts.ALLOW_EVERYONE + ".");
         }
         site.clusters().forEach(cluster -> security(cluster, notes));
-        site.installed().forEach(cluster -> nodes(cluster, notes));
+        site.installed().forEach(cluster -> limits(cluster, notes));
         return notes;
     }
 
@@ -130,7 +128,7 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, BrokerC
         }
     }
 
-    private static void nodes(ClusterFacts cluster, List<String> notes) {
+    private static void limits(ClusterFacts cluster, List<String> notes) {
         if (!cluster.lowDisks().isEmpty()) {
             notes.add(
                     "On " + cluster.name() + ", a log directory of " + KafkaVersions.named(cluster.lowDisks())
@@ -143,8 +141,90 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, BrokerC
         }
     }
 
-    /** @param adminFiles the administrators' client files by cluster, as words of a command */
+    /**
+     * Returns all steps.
+     *
+     * @param adminFiles the administrators' client files by cluster, as words of a command
+     */
     List<SetupReport.Step> steps(Map<String, String> adminFiles) {
+        List<SetupReport.Step> steps = preparation(adminFiles, site.clusters());
+        site.installed().forEach(cluster -> steps.add(installation(cluster)));
+        steps.addAll(mirrorSteps());
+        return steps;
+    }
+
+    /** Returns only the steps that the changes of a rerun need. */
+    List<SetupReport.Step> steps(Map<String, String> adminFiles, Rerun rerun) {
+        List<SetupReport.Step> steps = preparation(
+                adminFiles,
+                site.clusters().stream()
+                        .filter(cluster -> rerun.changed(layout.out().resolve(cluster.name()))
+                                .contains(GrantsScript.FILE))
+                        .toList());
+        site.installed().forEach(cluster -> update(cluster, rerun).ifPresent(steps::add));
+        String mirrorctl = "mirrorctl --cluster " + site.destination().name() + " ";
+        String mirror = site.source().name();
+        if (!rerun.changed(layout.out().resolve(Layout.MIRRORS)).isEmpty()) {
+            List<String> commands = new ArrayList<>(List.of(mirrorctl + "apply -f " + layout.word(Layout.MIRRORS)));
+            if (!rerun.addedTopics().isEmpty()) {
+                // Without the option, the command would also select topics that were stopped.
+                commands.add(mirrorctl + "start " + mirror + " --topics "
+                        + Commands.word(String.join(",", rerun.addedTopics())));
+            }
+            steps.add(new SetupReport.Step("Change the mirror.", List.of(), commands));
+        }
+        if (!site.options().oneWay() && !site.source().hasStateTopic()) {
+            steps.add(step("Prepare the way back.", mirrorctl + "plan switchover " + mirror + " --prepare"));
+        }
+        return steps;
+    }
+
+    /** Kafka restarts only for its own settings and the bridge's. */
+    private Optional<SetupReport.Step> update(ClusterFacts cluster, Rerun rerun) {
+        List<String> changed = new ArrayList<>(rerun.changed(layout.out().resolve(cluster.name())));
+        changed.addAll(rerun.changed(layout.secrets().resolve(cluster.name())));
+        changed.removeAll(List.of(GrantsScript.FILE, BrokerChanges.FILE));
+        if (changed.contains(NodeSettings.BRIDGE_FILE)
+                || !brokers(cluster).pending().isEmpty()) {
+            return Optional.of(installation(cluster));
+        }
+        if (changed.isEmpty()) {
+            return Optional.of(brokerAdvice(cluster))
+                    .filter(advice -> !advice.isEmpty())
+                    .map(advice -> new SetupReport.Step(
+                            "Review the broker settings of " + cluster.name() + ".", advice, List.of()));
+        }
+        return Optional.of(new SetupReport.Step(
+                "On each broker of " + cluster.name() + ", copy " + nodeDirectories(cluster) + ", and install the files"
+                        + (changed.contains(NodeFiles.DAEMON_FILE) ? "; then restart the daemon" : "")
+                        + ". Kafka needs no restart.",
+                brokerAdvice(cluster),
+                List.of(installCommand(cluster))));
+    }
+
+    private BrokerChanges brokers(ClusterFacts cluster) {
+        return Objects.requireNonNull(nodes.get(cluster.name())).brokers();
+    }
+
+    private List<String> brokerAdvice(ClusterFacts cluster) {
+        return brokers(cluster).advice().stream()
+                .map(line -> "not changed: " + line)
+                .toList();
+    }
+
+    private String installCommand(ClusterFacts cluster) {
+        return "sh " + layout.word(cluster.name() + "/" + NodeFiles.SCRIPT) + " /opt/kafka/libs";
+    }
+
+    private String nodeDirectories(ClusterFacts cluster) {
+        boolean secrets =
+                site.clusters().stream().anyMatch(one -> one.security().authenticates());
+        return layout.out().resolve(cluster.name())
+                + (secrets ? " and " + layout.secrets().resolve(cluster.name()) : "");
+    }
+
+    /** @param granting the clusters whose scripts are to be run */
+    private List<SetupReport.Step> preparation(Map<String, String> adminFiles, List<ClusterFacts> granting) {
         List<SetupReport.Step> steps = new ArrayList<>();
         List<String> missing = missingCredentials();
         if (!missing.isEmpty()) {
@@ -156,7 +236,7 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, BrokerC
                     step(
                             "Choose the offset gap, and run setup again with it: `--offset-gap 1000000000` if an application stores offsets outside Kafka, as Flink and Spark do, and otherwise `--offset-gap 0`."));
         }
-        String[] scripts = site.clusters().stream()
+        String[] scripts = granting.stream()
                 .filter(cluster ->
                         new GrantsScript(site, cluster, layout).text().isPresent())
                 .map(cluster -> "sh " + layout.word(cluster.name() + "/" + GrantsScript.FILE) + " "
@@ -165,8 +245,6 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, BrokerC
         if (scripts.length > 0) {
             steps.add(step("Review and run the scripts that create the users and ACLs.", scripts));
         }
-        site.installed().forEach(cluster -> steps.add(installation(cluster)));
-        steps.addAll(mirrorSteps());
         return steps;
     }
 
@@ -191,15 +269,14 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, BrokerC
     }
 
     private SetupReport.Step installation(ClusterFacts cluster) {
-        BrokerChanges changes = Objects.requireNonNull(brokers.get(cluster.name()));
+        BrokerChanges changes = brokers(cluster);
         boolean archives = site.options().archives();
         List<String> details = new ArrayList<>();
-        List<String> commands = new ArrayList<>(
-                List.of("sh " + layout.word(cluster.name() + "/" + NodeFiles.SCRIPT) + " /opt/kafka/libs"));
+        List<String> commands = new ArrayList<>(List.of(installCommand(cluster)));
         changes.pending()
                 .forEach((key, value) -> details.add(
                         Printable.line(cluster.name() + "/" + BrokerChanges.FILE + " sets " + key + "=" + value)));
-        changes.advice().forEach(line -> details.add("not changed: " + line));
+        details.addAll(brokerAdvice(cluster));
         if (!changes.pending().isEmpty()) {
             commands.add("cat " + layout.word(cluster.name() + "/" + BrokerChanges.FILE)
                     + " >> /etc/kafka/server.properties");
@@ -210,13 +287,10 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, BrokerC
         } else {
             commands.addAll(List.of("systemctl restart kafka", "systemctl enable --now kmirrord@main"));
         }
-        boolean secrets =
-                site.clusters().stream().anyMatch(one -> one.security().authenticates());
         return new SetupReport.Step(
                 "On one node of " + cluster.name() + " at a time, "
                         + (archives ? "unpack the archives" : "install the packages") + ", copy "
-                        + layout.out().resolve(cluster.name())
-                        + (secrets ? " and " + layout.secrets().resolve(cluster.name()) : "")
+                        + nodeDirectories(cluster)
                         + ", and restart the node. Adjust Kafka's paths. A dedicated controller needs only the bridge.",
                 details,
                 commands);

@@ -43,6 +43,10 @@ record ClusterFacts(
             Map<String, FeatureLevel> features,
             Set<GroupFeature> used) {}
 
+    boolean hasStateTopic() {
+        return topics.contains(stateTopic);
+    }
+
     /** Kafka hides the value of the key, so it can also be false. */
     boolean mayAllowEveryone() {
         return acls.isPresent()

@@ -13,8 +13,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Writes the settings of a cluster's daemons and bridges, and the script that installs them on a node. Pure. */
-record NodeFiles(Site site, ClusterFacts cluster, Layout layout, Passwords passwords) {
+record NodeFiles(Site site, ClusterFacts cluster, Layout layout, Passwords passwords, String topicsAllowed) {
     static final String SCRIPT = "install.sh";
+    static final String DAEMON_FILE = "main.properties";
 
     /** The secret part of the daemon's settings, which the script appends to the rest. */
     private static final String CREDENTIALS = "credentials.properties";
@@ -113,8 +114,8 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout, Passwords passw
     /** Returns the files by their paths in the cluster's directory. */
     Map<String, String> files() {
         Map<String, String> files = new LinkedHashMap<>();
-        files.put("main.properties", settings());
-        files.put("bridge.properties", bridge());
+        files.put(DAEMON_FILE, settings());
+        files.put(NodeSettings.BRIDGE_FILE, bridge());
         files.put(profileFile(), profile());
         files.putAll(trusted());
         files.put(SCRIPT, script());
@@ -175,7 +176,7 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout, Passwords passw
         return marker() + " All settings: docs/deploy/storage-bridge.md\n"
                 + "socket.path=" + SOCKET + "\nallowed.users=kmirrord\nfences.required=true\n"
                 + "# Use the same value on every node. A change needs a rolling restart.\n"
-                + PropertyText.line("topics.allowed", site.options().topicsAllowed());
+                + PropertyText.line(NodeSettings.TOPICS_ALLOWED, topicsAllowed);
     }
 
     private String profile() {

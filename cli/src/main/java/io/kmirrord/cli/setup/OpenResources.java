@@ -35,7 +35,7 @@ record OpenResources(Map<Resource, String> closed, List<Resource> own) {
         return new OpenResources(
                 closed,
                 Stream.of(Target.STATE_TOPIC, Target.PROGRESS_TOPIC, Target.OWN_TRANSACTIONS, Target.JOURNALS)
-                        .filter(target -> !cluster.topics().contains(cluster.stateTopic()))
+                        .filter(target -> !cluster.hasStateTopic())
                         .flatMap(target -> scope.resources(target).stream())
                         .toList());
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
-import io.kmirrord.bridge.files.OperatorFiles;
 import io.kmirrord.cli.definitions.MirrorDefinition;
 import io.kmirrord.cli.definitions.MirrorsFile;
 import io.kmirrord.cli.io.CliError;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -83,18 +83,13 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
                     .withKeyStores(layout.secrets());
             site.accounts().forEach(passwords::addKeyStore);
 
-            Map<String, BrokerChanges> brokers = new TreeMap<>();
-            for (ClusterFacts cluster : site.installed()) {
-                Map<String, String> lines =
-                        OperatorFiles.properties(out.read(cluster.name() + "/" + BrokerChanges.FILE));
-                brokers.put(cluster.name(), BrokerChanges.of(cluster, site.peerOf(cluster), lines));
-            }
-            Advice advice = new Advice(site, layout, passwords, brokers);
+            Map<String, NodeSettings> nodes = NodeSettings.read(site, out);
+            Advice advice = new Advice(site, layout, passwords, nodes);
             Map<String, String> words = new TreeMap<>();
             adminFiles.forEach((cluster, file) -> words.put(cluster, Commands.word(file.toString())));
             List<String> notes = advice.notes();
             List<SetupReport.Step> steps = advice.steps(words);
-            SiteFiles files = new SiteFiles(site, layout, passwords, brokers);
+            SiteFiles files = new SiteFiles(site, layout, passwords, nodes);
             Map<String, String> reviewed = files.reviewed();
             reviewed.put(
                     "README.md",
@@ -110,7 +105,11 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
             }
             List<SetupReport.WrittenFile> written = new ArrayList<>(secrets.write(files.secrets()));
             written.addAll(out.write(reviewed));
-            return new SetupReport(layout.out().toString(), written, notes, steps);
+            // Until the mirror exists, the steps of the earlier run can still be open.
+            List<SetupReport.Step> needed = earlier.filter(_ -> destination.hasStateTopic())
+                    .map(mirror -> advice.steps(words, new Rerun(written, addedTopics(mirror))))
+                    .orElse(steps);
+            return new SetupReport(layout.out().toString(), written, notes, needed);
         } catch (IOException e) {
             throw CliError.BAD_FILE.withRemedy(
                     "choose writable directories with --out and --secrets, then retry",
@@ -127,6 +126,12 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
         return mirrors.stream()
                 .filter(mirror -> mirror.mirror().equals(options.source()))
                 .findFirst();
+    }
+
+    private List<String> addedTopics(MirrorDefinition earlier) {
+        List<String> added = new ArrayList<>(options.topics().texts());
+        added.removeAll(Objects.requireNonNullElse(earlier.topics(), List.<String>of()));
+        return added;
     }
 
     private static Optional<String> setting(Optional<MirrorDefinition> mirror, String key) {

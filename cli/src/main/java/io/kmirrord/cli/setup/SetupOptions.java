@@ -8,6 +8,7 @@ import io.kmirrord.statemachine.permission.Resource;
 import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.permission.Scope;
 import io.kmirrord.statemachine.permission.Target;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.settings.SourceSettings;
@@ -20,13 +21,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The operator's choices. Immutable.
  *
  * @param destination the name of a cluster; likewise {@code source}, which also names the mirror
  * @param settings of the mirror, without its source
- * @param allowedTopics the value of {@code topics.allowed}; empty for the narrowest that covers the topics
+ * @param allowedTopics the value of {@code topics.allowed}; empty for that of an earlier run, or else all topics
  * @param principals existing principals by {@code ROLE} or {@code CLUSTER.ROLE}
  * @param userPrefix precedes the names of new SCRAM users
  * @param oneWay whether the source runs no kmirrord
@@ -143,15 +145,35 @@ public record SetupOptions(
                 destination, source, topics, more, allowedTopics, principals, userPrefix, oneWay, archives);
     }
 
-    /** Returns the value of {@code topics.allowed} in the bridge's settings. */
-    String topicsAllowed() {
-        List<String> entries = allowedTopics.isEmpty()
-                ? topicResources().stream()
-                        .map(SetupOptions::wildcard)
-                        .distinct()
-                        .toList()
-                : allowedTopics;
-        return entries.contains("*") ? "*" : String.join(",", entries);
+    /**
+     * Returns the value of {@code topics.allowed} in a cluster's bridge settings. Only the option changes a list that exists.
+     *
+     * @param earlier the value that an earlier run has left
+     * @throws io.kmirrord.cli.io.CliException BAD_SETUP if that value excludes some of the topics
+     */
+    String topicsAllowed(Optional<String> earlier) {
+        if (!allowedTopics.isEmpty()) {
+            return allowedTopics.contains("*") ? "*" : String.join(",", allowedTopics);
+        }
+        String kept = earlier.orElse("*").strip();
+        List<String> entries = Stream.of(kept.split(",", -1))
+                .map(String::strip)
+                .filter(TOPIC_WILDCARD.asMatchPredicate())
+                .toList();
+        List<String> excluded = topicResources().stream()
+                .filter(resource -> entries.stream().noneMatch(entry -> covers(entry, resource)))
+                .map(SetupOptions::wildcard)
+                .distinct()
+                .toList();
+        if (!excluded.isEmpty()) {
+            throw CliError.BAD_SETUP.withRemedy(
+                    "add `--topics-allowed "
+                            + Commands.word(String.join(",", entries) + "," + String.join(",", excluded))
+                            + "` or `--topics-allowed '*'`; either needs a rolling restart",
+                    String.join(",", excluded) + " in --topics",
+                    "topics within the existing topics.allowed=" + Printable.line(kept));
+        }
+        return kept;
     }
 
     List<Resource> topicResources() {

@@ -42,7 +42,7 @@ public record SetupReport(String directory, List<WrittenFile> files, List<String
         long written =
                 files.stream().filter(file -> file.result() == Result.WRITTEN).count();
         lines.add("setup: wrote " + Plural.of(written, "file") + "; no cluster was changed. " + directory
-                + "/README.md has the following text.");
+                + "/README.md has the notes and all steps.");
         for (WrittenFile file : files) {
             switch (file.result()) {
                 case KEPT -> lines.add("  kept your changes to " + file.path());

@@ -7,11 +7,12 @@ import io.kmirrord.statemachine.permission.Role;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /** Assembles the content of both directories, except for the passwords and the README. Pure. */
-record SiteFiles(Site site, Layout layout, Passwords passwords, Map<String, BrokerChanges> brokers) {
+record SiteFiles(Site site, Layout layout, Passwords passwords, Map<String, NodeSettings> nodes) {
     /** Returns the files for review, by their relative paths. */
     Map<String, String> reviewed() {
         Map<String, String> files = new LinkedHashMap<>();
@@ -32,11 +33,10 @@ record SiteFiles(Site site, Layout layout, Passwords passwords, Map<String, Brok
                     .ifPresent(script -> files.put(cluster.name() + "/" + GrantsScript.FILE, script));
         }
         for (ClusterFacts cluster : site.installed()) {
-            new NodeFiles(site, cluster, layout, passwords)
-                    .files()
-                    .forEach((path, text) -> files.put(cluster.name() + "/" + path, text));
+            nodeFiles(cluster).files().forEach((path, text) -> files.put(cluster.name() + "/" + path, text));
         }
-        brokers.forEach((cluster, changes) -> files.put(cluster + "/" + BrokerChanges.FILE, changes.text()));
+        nodes.forEach((cluster, settings) ->
+                files.put(cluster + "/" + BrokerChanges.FILE, settings.brokers().text()));
         return files;
     }
 
@@ -44,9 +44,7 @@ record SiteFiles(Site site, Layout layout, Passwords passwords, Map<String, Brok
     Map<String, String> secrets() {
         Map<String, String> files = new LinkedHashMap<>();
         for (ClusterFacts cluster : site.installed()) {
-            new NodeFiles(site, cluster, layout, passwords)
-                    .secrets()
-                    .forEach((path, text) -> files.put(cluster.name() + "/" + path, text));
+            nodeFiles(cluster).secrets().forEach((path, text) -> files.put(cluster.name() + "/" + path, text));
         }
         for (Account account : site.accounts()) {
             ClientSecurity security = account.cluster().security();
@@ -65,6 +63,15 @@ record SiteFiles(Site site, Layout layout, Passwords passwords, Map<String, Brok
             }
         }
         return files;
+    }
+
+    private NodeFiles nodeFiles(ClusterFacts cluster) {
+        return new NodeFiles(
+                site,
+                cluster,
+                layout,
+                passwords,
+                Objects.requireNonNull(nodes.get(cluster.name())).topicsAllowed());
     }
 
     private static boolean needsClientFile(Account account) {

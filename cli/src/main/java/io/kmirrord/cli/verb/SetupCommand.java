@@ -85,7 +85,7 @@ final class SetupCommand extends ClusterVerb {
             paramLabel = "NAME",
             split = ",",
             description =
-                    "Topics that the bridge allows, with * for any characters; default: those of --topics. A later change needs a rolling restart.")
+                    "Topics that the bridge allows, with * for any characters; default: those of an earlier run, or else all. A later change needs a rolling restart.")
     private List<String> allowed = new ArrayList<>();
 
     @Option(

@@ -193,15 +193,14 @@ final class SetupTest {
         Files.writeString(site("east/main.properties"), "shards=2\n", StandardOpenOption.APPEND);
         Files.writeString(site("east/bridge.properties"), "disk.floor.bytes=1%\n", StandardOpenOption.APPEND);
         topics = List.of("orders", "users");
+        allowed = topics;
         for (int run = 0; run < 2; run++) {
             assertThat(setup().print())
                     .contains(
                             "kept your changes to " + site("east/main.properties") + "\n",
                             "bridge.properties.new into it");
         }
-        assertThat(site("east/bridge.properties"))
-                .content()
-                .contains("disk.floor.bytes=1%", "topics.allowed=orders,billing-*");
+        assertThat(site("east/bridge.properties")).content().contains("disk.floor.bytes=1%", "topics.allowed=*");
         assertThat(site("east/bridge.properties.new")).content().contains("topics.allowed=orders,users");
         assertThat(site("west/bridge.properties")).content().contains("topics.allowed=orders,users");
         assertThat(secret("passwords.properties")).hasContent(passwords);
@@ -434,12 +433,12 @@ final class SetupTest {
     }
 
     @Test
-    void wideGrantsAndANarrowBridgeAreExplained() {
+    void wideGrantsAndTheAllowedTopicsAreExplained() {
         topics = List.of("orders", "billing-(eu|us)");
         assertThat(setup().print())
                 .contains(
                         "cannot express the pattern 'billing-(eu|us)', so the grants cover the topics with the prefix billing-")
-                .contains("needs a rolling restart", "--topics-allowed 'orders*,billing*'");
+                .contains("allows all topics", "overwrite or empty any topic");
         allowed = List.of("orders*", "billing-eu");
         assertThatThrownBy(this::setup).hasMessageContaining("also covers billing-*");
         allowed = List.of("*");

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kmirrord.statetopic.TopicPatterns;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs setup again on a site that has carried out its steps. */
+final class RerunTest {
+    @TempDir
+    Path dir;
+
+    private final SampleCluster east = new SampleCluster("east");
+    private final SampleCluster west = new SampleCluster("west");
+    private List<String> allowed = List.of();
+
+    /** Returns the printed commands. */
+    private List<String> setup(String... topics) {
+        SetupOptions options = new SetupOptions(
+                "east",
+                "west",
+                TopicPatterns.parse(List.of(topics)),
+                Map.of("failover.offset.gap", "0"),
+                allowed,
+                Map.of(),
+                "",
+                false,
+                false);
+        return new Setup(options, Layout.of(dir.resolve("site"), Optional.empty()), Map.of(), _ -> Optional.empty())
+                .write(east.facts(), west.facts()).steps().stream()
+                        .flatMap(step -> step.commands().stream())
+                        .map(command -> command.replace(dir + "/", ""))
+                        .toList();
+    }
+
+    private void carryOut() {
+        for (SampleCluster cluster : List.of(east, west)) {
+            cluster.set("auto.create.topics.enable", "false");
+            cluster.topics.add("__mirror_state");
+        }
+    }
+
+    @Test
+    void aTopicNeedsFourCommandsAndNoRestart() {
+        List<String> all = setup("orders");
+        assertThat(setup("orders")).as("before the steps were carried out").isEqualTo(all);
+        carryOut();
+        assertThat(setup("orders")).isEmpty();
+
+        assertThat(setup("orders", "billing-.*"))
+                .containsExactly(
+                        "sh site/east/grants.sh ADMIN_CLIENT_FILE",
+                        "sh site/west/grants.sh ADMIN_CLIENT_FILE",
+                        "mirrorctl --cluster east apply -f site/mirrors.yaml",
+                        "mirrorctl --cluster east start west --topics 'billing-.*'");
+        assertThat(dir.resolve("site/README.md")).content().contains("systemctl restart kafka");
+    }
+
+    @Test
+    void anApplicationNeedsNoRestart() {
+        west.allow("User:shop", ResourceType.TOPIC, "orders", PatternType.LITERAL);
+        setup("orders");
+        carryOut();
+        west.allow("User:audit", ResourceType.TOPIC, "orders", PatternType.LITERAL);
+
+        assertThat(setup("orders"))
+                .containsExactly(
+                        "sh site/east/install.sh /opt/kafka/libs",
+                        "sh site/west/install.sh /opt/kafka/libs",
+                        "mirrorctl --cluster east apply -f site/mirrors.yaml");
+    }
+
+    @Test
+    void onlyTheOptionWidensAListOfAllowedTopics() {
+        allowed = List.of("orders*");
+        setup("orders");
+        carryOut();
+        allowed = List.of();
+        assertThat(setup("orders", "orders-eu")).doesNotContain("systemctl restart kafka");
+        assertThatThrownBy(() -> setup("orders", "billing-.*"))
+                .hasMessageContainingAll("topics.allowed=orders*", "--topics-allowed 'orders*,billing-*'");
+        assertThat(dir.resolve("site/west/bridge.properties")).content().contains("topics.allowed=orders*\n");
+        assertThat(dir.resolve("site/mirrors.yaml")).content().doesNotContain("billing");
+
+        allowed = List.of("*");
+        assertThat(setup("orders", "billing-.*")).contains("systemctl restart kafka");
+    }
+
+    @Test
+    void aListThatTheOperatorWroteForOneClusterStaysThatClusters() throws IOException {
+        setup("orders");
+        Path file = dir.resolve("site/west/bridge.properties");
+        Files.writeString(file, Files.readString(file).replace("allowed=*", "allowed=orders"));
+        carryOut();
+
+        assertThat(setup("orders")).isEmpty();
+        assertThat(file).content().contains("topics.allowed=orders\n");
+        assertThat(dir.resolve("site/east/bridge.properties")).content().contains("topics.allowed=*\n");
+        assertThatThrownBy(() -> setup("users")).hasMessageContaining("topics.allowed=orders");
+    }
+}
