@@ -171,20 +171,6 @@
             </configuration>
           </execution>
           <execution>
-            <id>redirects</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>sh</executable>
-              <arguments>
-                <argument>${project.basedir}/write-redirects</argument>
-                <argument>${project.build.directory}/redirects</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
             <id>control-files</id>
             <phase>prepare-package</phase>
             <goals>
@@ -476,18 +462,6 @@
                 <data>
                   <type>directory</type>
                   <src>${project.basedir}/../docs</src>
-                  <mapper>
-                    <type>perm</type>
-                    <prefix>/usr/share/doc/kmirrord</prefix>
-                    <user>root</user>
-                    <group>root</group>
-                    <filemode>644</filemode>
-                    <dirmode>755</dirmode>
-                  </mapper>
-                </data>
-                <data>
-                  <type>directory</type>
-                  <src>${project.build.directory}/redirects</src>
                   <mapper>
                     <type>perm</type>
                     <prefix>/usr/share/doc/kmirrord</prefix>

@@ -22,7 +22,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          # The upgrade tests build earlier releases from the history.
+          # The upgrade tests build the previous release from the history.
           fetch-depth: 0
       - uses: actions/setup-java@v5
         with:

@@ -84,11 +84,6 @@
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
-      <directory>target/redirects</directory>
-      <outputDirectory>docs</outputDirectory>
-      <fileMode>0644</fileMode>
-    </fileSet>
-    <fileSet>
       <directory>..</directory>
       <outputDirectory/>
       <includes>

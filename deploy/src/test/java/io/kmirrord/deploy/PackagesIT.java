@@ -49,27 +49,12 @@ final class PackagesIT {
             assertThat(root.resolve(file)).isRegularFile();
         }
         assertThat(root.resolve("etc/sources/example.properties.sample")).isRegularFile();
-        formerPathsLeadToPages(root.resolve("docs"));
         for (String file : List.of(
                 "prometheus/kmirrord.rules.yml", "systemd/kmirrord@.service", "systemd/kmirrord-api@.service")) {
             assertThat(root.resolve(file))
                     .content()
                     .contains("/opt/kmirrord/docs/")
                     .doesNotContain("/usr/share/doc");
-        }
-    }
-
-    private static void formerPathsLeadToPages(Path manual) throws IOException {
-        List<Path> redirects;
-        try (Stream<Path> files = Files.list(manual)) {
-            redirects = files.filter(file -> file.toString().endsWith(".md") && !file.endsWith("README.md"))
-                    .toList();
-        }
-        assertThat(redirects).hasSize(15);
-        for (Path redirect : redirects) {
-            String text = Files.readString(redirect);
-            assertThat(manual.resolve(text.substring(text.indexOf('(') + 1, text.indexOf(')'))))
-                    .isRegularFile();
         }
     }
 
@@ -84,7 +69,6 @@ final class PackagesIT {
         assertThat(root.resolve("usr/share/doc/kmirrord/runbooks/alerts.md"))
                 .as("where runbook_url of the alerts leads to")
                 .isRegularFile();
-        formerPathsLeadToPages(root.resolve("usr/share/doc/kmirrord"));
     }
 
     private static String commitLine() throws IOException {

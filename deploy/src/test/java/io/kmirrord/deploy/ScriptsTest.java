@@ -21,7 +21,6 @@ final class ScriptsTest {
             Path.of("src", "test"),
             Path.of("..", "docker"),
             Path.of("package"),
-            Path.of("write-redirects"),
             Path.of("write-archive-files"),
             Path.of("write-control-files"),
             Path.of("build-info", "write-commit"),
