@@ -27,10 +27,25 @@ import org.slf4j.LoggerFactory;
  * Writes into the state topic which source profiles this host cannot use, so that an operator sees it before a partition moves
  * here. Confined to the node queue.
  */
-record ProfileReports(EventQueue node, StateTopic topic, StateWriter writer, SourceProfiles profiles, int nodeId) {
-
+final class ProfileReports {
     private static final Logger LOG = LoggerFactory.getLogger(ProfileReports.class);
     private static final Duration EVERY = Duration.ofSeconds(5);
+
+    private final EventQueue node;
+    private final StateTopic topic;
+    private final StateWriter writer;
+    private final SourceProfiles profiles;
+    private final int nodeId;
+    /** A write waits for as long as the state topic is unavailable. */
+    private int writesInFlight;
+
+    ProfileReports(EventQueue node, StateTopic topic, StateWriter writer, SourceProfiles profiles, int nodeId) {
+        this.node = node;
+        this.topic = topic;
+        this.writer = writer;
+        this.profiles = profiles;
+        this.nodeId = nodeId;
+    }
 
     /** Starts reporting, until the queue ends. */
     void start() {
@@ -50,6 +65,9 @@ record ProfileReports(EventQueue node, StateTopic topic, StateWriter writer, Sou
     }
 
     private void compare() {
+        if (writesInFlight > 0) {
+            return;
+        }
         node.then(topic.read(this::recorded), (mirrors, problem) -> {
             if (mirrors == null) {
                 LOG.debug("the state topic cannot be read", problem);
@@ -70,7 +88,9 @@ record ProfileReports(EventQueue node, StateTopic topic, StateWriter writer, Sou
 
     private void write(List<StateRecord> records) {
         if (!records.isEmpty()) {
+            writesInFlight++;
             node.then(writer.write(records), (nothing, problem) -> {
+                writesInFlight--;
                 if (problem != null) {
                     LOG.warn("unusable source profiles were not reported: {}", Problems.text(problem));
                 }

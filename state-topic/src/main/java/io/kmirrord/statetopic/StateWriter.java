@@ -18,7 +18,7 @@ public interface StateWriter extends AutoCloseable {
      *
      * @param records a null value is a tombstone
      * @return completes when they are committed; fails with {@link StateTopicException} INVALID, FENCED, LOST, CLOSED, NOT_AUTHORIZED; for
-     *     the plain writer also TIMEOUT
+     *     the plain writer also TIMEOUT. Cancelling it withdraws a write that is still queued
      */
     CompletableFuture<Void> write(List<StateRecord> records);
 

@@ -3,12 +3,14 @@ package io.kmirrord.daemon.controller;
 
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
+import io.kmirrord.protocol.net.Futures;
 import io.kmirrord.statetopic.kafka.Problems;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Merges calls for partitions that have the same key: one call is in flight, and those that arrive meanwhile are sent together in the next.
  * If the controller rejects several partitions together, each is requested separately, so that one bad partition does not block the others.
- * Thread-safe.
+ * A cancelled partition leaves the queue, and a call is cancelled with the last of its partitions. Thread-safe.
  *
  * @param <K> the key that merged calls share, such as the topic
  * @param <R> the response
@@ -34,7 +36,7 @@ final class MergedCalls<K, R> {
     private final BiFunction<K, Map<Integer, Integer>, CompletableFuture<R>> calls;
     private final Executor first;
     /** Calls that wait behind one in flight; a key without a call in flight has no entry. Guarded by this. */
-    private final Map<K, List<Part<R>>> waiting = new HashMap<>();
+    private final Map<K, Set<Part<R>>> waiting = new HashMap<>();
 
     private record Part<R>(int partition, int value, CompletableFuture<R> outcome) {
         void end(@Nullable R answer, @Nullable Throwable problem) {
@@ -58,16 +60,23 @@ final class MergedCalls<K, R> {
     /** Requests a value for a partition; the highest of several values for the same partition wins. */
     CompletableFuture<R> add(K key, int partition, int value) {
         Part<R> part = new Part<>(partition, value, new CompletableFuture<>());
+        boolean idle;
         synchronized (this) {
-            List<Part<R>> behind = waiting.get(key);
-            if (behind != null) {
-                behind.add(part);
-                return part.outcome();
-            }
-            waiting.put(key, new ArrayList<>(List.of(part)));
+            idle = !waiting.containsKey(key);
+            waiting.computeIfAbsent(key, _ -> new LinkedHashSet<>()).add(part);
         }
-        first.execute(() -> next(key));
+        Futures.onEnd(part.outcome(), () -> withdraw(key, part));
+        if (idle) {
+            first.execute(() -> next(key));
+        }
         return part.outcome();
+    }
+
+    private synchronized void withdraw(K key, Part<R> part) {
+        Set<Part<R>> behind = waiting.get(key);
+        if (behind != null) {
+            behind.remove(part);
+        }
     }
 
     private void send(K key, List<Part<R>> parts) {
@@ -88,19 +97,23 @@ final class MergedCalls<K, R> {
     private void call(K key, List<Part<R>> parts, BiConsumer<@Nullable R, @Nullable Throwable> then) {
         Map<Integer, Integer> values = new HashMap<>();
         parts.forEach(part -> values.merge(part.partition(), part.value(), Math::max));
-        var _ = calls.apply(key, values).whenComplete(then);
+        CompletableFuture<R> call = calls.apply(key, values);
+        var _ = call.whenComplete(then);
+        Futures.onEnd(
+                CompletableFuture.allOf(parts.stream().map(Part::outcome).toArray(CompletableFuture<?>[]::new)),
+                () -> call.cancel(false));
     }
 
     private void next(K key) {
         List<Part<R>> parts;
         synchronized (this) {
-            List<Part<R>> behind = waiting.getOrDefault(key, List.of());
-            parts = List.copyOf(behind.subList(0, Math.min(MOST, behind.size())));
+            Set<Part<R>> behind = Objects.requireNonNull(waiting.get(key));
+            parts = behind.stream().limit(MOST).toList();
             if (parts.isEmpty()) {
                 waiting.remove(key);
                 return;
             }
-            waiting.put(key, new ArrayList<>(behind.subList(parts.size(), behind.size())));
+            parts.forEach(behind::remove);
         }
         send(key, parts);
     }

@@ -66,6 +66,9 @@ public final class MirrorCoordinator implements AutoCloseable {
     private final Map<String, MirrorLease> leases = new ConcurrentHashMap<>();
     private Set<String> mirrors = Set.of();
     private Set<String> consistent = Set.of();
+    /** A write waits for as long as the state topic is unavailable. */
+    private boolean clearing;
+
     private volatile Set<Integer> led = Set.of();
     private volatile boolean healthy;
     private volatile CoordinatorStatus status = CoordinatorStatus.NONE;
@@ -147,8 +150,10 @@ public final class MirrorCoordinator implements AutoCloseable {
     private void clearAway() {
         List<StateRecord> tombstones = oldRequests.tombstones(
                 this::coordinates, parts.nanos().getAsLong(), parts.nowMs().getAsLong());
-        if (!tombstones.isEmpty()) {
+        if (!tombstones.isEmpty() && !clearing) {
+            clearing = true;
             parts.queue().then(parts.writer().write(tombstones), (done, problem) -> {
+                clearing = false;
                 if (problem != null) {
                     LOG.warn(
                             "failed to delete old requests and outcomes ({}): {}",

@@ -21,11 +21,23 @@ final class ControllerEffects {
     private final ControllerCalls controller;
     private final BridgeEffects local;
     private final FencesInForce inForce;
+    private final Cancellation cancellation;
 
     ControllerEffects(ControllerCalls controller, BridgeEffects local, FencesInForce inForce) {
+        this(controller, local, inForce, new Cancellation());
+    }
+
+    private ControllerEffects(
+            ControllerCalls controller, BridgeEffects local, FencesInForce inForce, Cancellation cancellation) {
         this.controller = controller;
         this.local = local;
         this.inForce = inForce;
+        this.cancellation = cancellation;
+    }
+
+    /** Returns effects whose calls are withdrawn when they are abandoned. The next leadership requests what it needs itself. */
+    ControllerEffects until(Cancellation end) {
+        return new ControllerEffects(controller, local, inForce, end);
     }
 
     /**
@@ -80,19 +92,19 @@ final class ControllerEffects {
 
     private CompletableFuture<Response.FenceAdvanced> fence(
             MirrorPartition partition, EffectId id, FencePhase phase, int index, boolean decideStop) {
-        CompletableFuture<Response.FenceAdvanced> advanced = controller.advanceFence(
-                partition.id().topicId(), partition.ref(id), Phase.valueOf(phase.name()), index, decideStop);
+        CompletableFuture<Response.FenceAdvanced> advanced = cancellation.untilAbandoned(() -> controller.advanceFence(
+                partition.id().topicId(), partition.ref(id), Phase.valueOf(phase.name()), index, decideStop));
         return coded(id, advanced)
                 .thenCompose(answer -> inForce.at(partition.bridgeId(), answer.metadataOffset())
                         .thenApply(nothing -> answer));
     }
 
     CompletableFuture<Event> raiseEpoch(MirrorPartition partition, Effect.RaiseEpoch effect) {
-        CompletableFuture<Response.Written> raised = controller.raiseEpoch(
+        CompletableFuture<Response.Written> raised = cancellation.untilAbandoned(() -> controller.raiseEpoch(
                 partition.id().topicId(),
                 partition.ref(effect.id()),
                 partition.id().partition(),
-                effect.minEpoch());
+                effect.minEpoch()));
         return coded(effect.id(), raised).thenApply(written -> new Event.EpochRaised(effect.id()));
     }
 

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Runs the effects of one partition in order, as {@link Effect} requires. Confined to the shard's queue.
  *
  * <p>When an effect fails, the rest of its list is dropped. {@link #abandon} drops everything, and the results of effects in flight are
- * discarded.
+ * discarded. A state that only waits to be written is replaced by the next one, so the queue does not grow while the state topic is
+ * unavailable.
  */
 final class EffectQueue {
     private final EventQueue queue;
@@ -36,7 +37,23 @@ final class EffectQueue {
     private long turn;
 
     /** Effects of one step. */
-    private record Requested(PartitionState by, List<Effect> effects) {}
+    private record Requested(PartitionState by, List<Effect> effects) {
+        /** Such a state allows no action, and a later one of its name and generation includes it. */
+        boolean isReplacedBy(Requested later) {
+            return onlyPersists()
+                    && later.onlyPersists()
+                    && by.name() == later.by.name()
+                    && generation() == later.generation();
+        }
+
+        private boolean onlyPersists() {
+            return effects.size() == 1 && effects.getFirst() instanceof Effect.PersistState;
+        }
+
+        private long generation() {
+            return effects.getFirst().id().generation();
+        }
+    }
 
     /**
      * Creates an empty queue.
@@ -69,7 +86,11 @@ final class EffectQueue {
     void add(PartitionState by, List<Effect> effects) {
         shared.moved(partition, by);
         if (!effects.isEmpty()) {
-            lists.add(new Requested(by, effects));
+            Requested requested = new Requested(by, effects);
+            if (lists.size() > 1 && lists.getLast().isReplacedBy(requested)) {
+                lists.removeLast();
+            }
+            lists.add(requested);
             go();
         }
     }

@@ -173,21 +173,25 @@ final class Effects {
     private CompletableFuture<Event> answered(MirrorPartition partition, Effect effect, Cancellation cancellation) {
         return switch (effect) {
             case Effect.ReadSourcePosition it ->
-                drills.position(partition, it.id(), () -> source.position(partition, it));
-            case Effect.AskSourceEpoch it -> source.epochEnd(partition, it);
-            case Effect.CompareTail it -> source.compareTail(partition, it);
-            case Effect.PutFence it -> putFence(partition, it);
+                drills.position(
+                        partition, it.id(), () -> source.until(cancellation).position(partition, it));
+            case Effect.AskSourceEpoch it -> source.until(cancellation).epochEnd(partition, it);
+            case Effect.CompareTail it -> source.until(cancellation).compareTail(partition, it);
+            case Effect.PutFence it -> putFence(partition, it, cancellation);
             case Effect.RaiseEpoch it ->
                 it.minEpoch() == it.id().leaderEpoch() + 1
-                        ? fetcherChanges.send(partition, () -> controller.raiseEpoch(partition, it))
-                        : controller.raiseEpoch(partition, it);
+                        ? fetcherChanges.send(
+                                partition, () -> controller.until(cancellation).raiseEpoch(partition, it))
+                        : controller.until(cancellation).raiseEpoch(partition, it);
             // Runs before clients may write, and after STOPPING is recorded, because the offset sync reads that state
             // first.
             case Effect.OpenPartition it ->
                 settling.settle(partition.id().mirror(), SourceEffects.name(partition))
-                        .thenCompose(settled -> controller.openPartition(partition, it));
+                        .thenCompose(settled -> controller.until(cancellation).openPartition(partition, it));
             case Effect.MeasureCut it ->
-                (it.sparesCommon() ? source.commonEnd(partition) : CompletableFuture.completedFuture(0L))
+                (it.sparesCommon()
+                                ? source.until(cancellation).commonEnd(partition)
+                                : CompletableFuture.completedFuture(0L))
                         .thenCompose(spared -> measure(partition, it, Math.max(0, spared), cancellation));
             case Effect.Salvage it -> save(partition, it, cancellation);
             case Effect.DescribeLog it -> local.describeLog(partition, it);
@@ -215,11 +219,12 @@ final class Effects {
     }
 
     /** Write access to the state topic must not allow fencing a topic for a source that this host does not allow. */
-    private CompletableFuture<Event> putFence(MirrorPartition partition, Effect.PutFence effect) {
+    private CompletableFuture<Event> putFence(
+            MirrorPartition partition, Effect.PutFence effect, Cancellation cancellation) {
         return (effect.phase() == FencePhase.STOPPING
                         ? CompletableFuture.completedFuture(null)
                         : source.requireAllowed(partition))
-                .thenCompose(_ -> controller.putFence(partition, effect));
+                .thenCompose(_ -> controller.until(cancellation).putFence(partition, effect));
     }
 
     private CompletableFuture<Event> save(MirrorPartition partition, Effect.Salvage effect, Cancellation cancellation) {
@@ -239,7 +244,7 @@ final class Effects {
                         .thenCombine(
                                 effect.withoutSource()
                                         ? CompletableFuture.completedFuture(0)
-                                        : source.nextEpoch(partition, effect.fromOffset()),
+                                        : source.until(cancellation).nextEpoch(partition, effect.fromOffset()),
                                 (compaction, epoch) -> new Event.CutMeasured(
                                         effect.id(),
                                         content.bytes(),

@@ -453,7 +453,7 @@ final class PartitionActor {
     /** Closes the actor without reporting anything, because the leadership was lost or the daemon is stopping. */
     void close() {
         line.abandon();
-        cancellation.cancel();
+        cancellation.abandon();
         reauthentication.abandon();
         effects.withdraw(partition);
         // The last appends are not awaited here, because later work waits for copyStopped.

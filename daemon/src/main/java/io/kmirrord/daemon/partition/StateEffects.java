@@ -38,6 +38,8 @@ final class StateEffects {
     private final RepeatedCauses causes = new RepeatedCauses();
     /** The announced states that have been neither written nor replaced. */
     private final Map<PartitionId, StateRecord> announced = new ConcurrentHashMap<>();
+    /** The write of each partition that has not been acknowledged. */
+    private final Map<PartitionId, Cancellation> unacknowledged = new ConcurrentHashMap<>();
 
     StateEffects(StateTopic topic, StateWriter writer) {
         this.topic = topic;
@@ -46,13 +48,23 @@ final class StateEffects {
 
     /**
      * Writes a state, and retries until it is acknowledged. Never completes if that has become impossible (fenced, lost, closed): the
-     * daemon then stops acting, and the waiting effects are abandoned.
+     * daemon then stops acting, and the waiting effects are abandoned. Fails only if a later leadership has replaced the state.
      */
     CompletableFuture<Optional<Event>> persist(MirrorPartition partition, Effect.PersistState effect) {
         CompletableFuture<Optional<Event>> done = new CompletableFuture<>();
         announced.remove(partition.id());
-        write(partition, record(partition, effect.recorded()), effect.recorded(), done);
+        write(partition, record(partition, effect.recorded()), effect.recorded(), replaceWrite(partition.id()), done);
         return done;
+    }
+
+    /**
+     * A write can only be unacknowledged here if nothing waits for it: it was announced, or its leadership has ended. The next state beats
+     * it in every view, so it is neither sent nor retried any more.
+     */
+    private Cancellation replaceWrite(PartitionId id) {
+        Cancellation next = new Cancellation();
+        Optional.ofNullable(unacknowledged.put(id, next)).ifPresent(Cancellation::cancel);
+        return next;
     }
 
     /**
@@ -68,8 +80,10 @@ final class StateEffects {
     private void writeAnnounced(MirrorPartition partition) {
         // Within the map's lock, so that a persisted state cannot overtake this one.
         announced.computeIfPresent(partition.id(), (id, record) -> {
-            var _ = writer.write(List.of(record)).whenComplete((nothing, problem) -> {
-                if (problem != null) {
+            Cancellation write = replaceWrite(id);
+            var _ = write.untilCancelled(() -> writer.write(List.of(record))).whenComplete((nothing, problem) -> {
+                unacknowledged.remove(id, write);
+                if (problem != null && !write.isCancelled()) {
                     warn(partition, "failed to write the progress of the stop", problem);
                 }
             });
@@ -95,16 +109,24 @@ final class StateEffects {
     }
 
     private void write(
-            MirrorPartition partition, StateRecord record, Recorded recorded, CompletableFuture<Optional<Event>> done) {
-        var _ = writer.write(List.of(record)).whenComplete((nothing, problem) -> {
+            MirrorPartition partition,
+            StateRecord record,
+            Recorded recorded,
+            Cancellation write,
+            CompletableFuture<Optional<Event>> done) {
+        var _ = write.untilCancelled(() -> writer.write(List.of(record))).whenComplete((nothing, problem) -> {
             if (problem == null) {
+                unacknowledged.remove(partition.id(), write);
                 later(TIDY_AFTER_MS, () -> tidy(partition.id(), recorded));
                 done.complete(Optional.empty());
+            } else if (write.isCancelled()) {
+                done.completeExceptionally(problem);
             } else if (isFinal(problem)) {
+                unacknowledged.remove(partition.id(), write);
                 warn(partition, "the state can no longer be written", problem);
             } else {
                 warn(partition, "failed to write the state; retrying", problem);
-                later(RETRY_MS, () -> write(partition, record, recorded, done));
+                later(RETRY_MS, () -> write(partition, record, recorded, write, done));
             }
         });
     }

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.partition;
 
+import io.kmirrord.protocol.net.Futures;
 import java.time.Duration;
-import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
+import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +21,7 @@ final class Turns {
     private final Duration longest;
     private final Map<MirrorPartition, CompletableFuture<Void>> turns = new ConcurrentHashMap<>();
     /** Oldest first. Guarded by this. */
-    private final Queue<Queued> queue = new ArrayDeque<>();
+    private final SequencedSet<Queued> queue = new LinkedHashSet<>();
     /** How many more requests may be in flight. Guarded by this. */
     private int free;
 
@@ -47,11 +48,17 @@ final class Turns {
         CompletableFuture<Void> turn = new CompletableFuture<>();
         CompletableFuture<T> result = turn.thenCompose(due -> send.get());
         turns.put(partition, turn);
+        Queued queued = new Queued(partition, turn, result);
         synchronized (this) {
-            queue.add(new Queued(partition, turn, result));
+            queue.add(queued);
         }
+        Futures.onEnd(result, () -> remove(queued));
         sendQueued();
         return result;
+    }
+
+    private synchronized void remove(Queued ended) {
+        queue.remove(ended);
     }
 
     private void sendQueued() {
@@ -59,7 +66,7 @@ final class Turns {
             turns.remove(next.partition(), next.turn());
             next.turn().complete(null);
             if (next.result().isDone()) {
-                // A callback would recurse once for each of thousands of withdrawn requests.
+                // A callback would recurse once for each of thousands of requests that fail immediately.
                 endTurn();
             } else {
                 // A failure goes to the request's own caller.
@@ -79,7 +86,7 @@ final class Turns {
             return null;
         }
         free--;
-        return queue.remove();
+        return queue.removeFirst();
     }
 
     private synchronized void endTurn() {

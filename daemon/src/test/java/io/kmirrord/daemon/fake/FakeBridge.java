@@ -39,7 +39,7 @@ public final class FakeBridge implements BridgeClient {
         obstacle = result;
     }
 
-    /** Sets a rule that sees each request first, and returns a Response, an Exception, or null for the default response. */
+    /** Sets a rule that sees each request first, and returns a Response, an Exception, a future of either, or null for the default response. */
     public synchronized void rule(Function<Request, @Nullable Object> first) {
         rule = first;
     }
@@ -78,6 +78,10 @@ public final class FakeBridge implements BridgeClient {
         CompletableFuture<R> future = new CompletableFuture<>();
         try {
             Object first = rule.apply(request);
+            if (first instanceof CompletableFuture<?> later) {
+                onReleased.run();
+                return later.thenApply(answer::cast);
+            }
             if (first instanceof Exception refusal) {
                 throw refusal;
             }

@@ -61,6 +61,8 @@ public final class FakeSource implements WireClient {
     private final Map<CompletableFuture<Map<TopicPartition, EpochEnd>>, Map<TopicPartition, EpochEnd>> heldLookups =
             new HashMap<>();
 
+    private final List<CompletableFuture<Map<TopicPartition, ListedOffset>>> heldOffsets = new ArrayList<>();
+    private boolean holdsOffsets;
     private boolean holdsLookups;
     private int epochLookups;
     private int failing;
@@ -249,6 +251,10 @@ public final class FakeSource implements WireClient {
     @Override
     public synchronized CompletableFuture<Map<TopicPartition, ListedOffset>> listOffsets(
             Map<TopicPartition, OffsetSpec> partitions) {
+        if (holdsOffsets) {
+            heldOffsets.add(new CompletableFuture<>());
+            return heldOffsets.getLast();
+        }
         Map<TopicPartition, ListedOffset> answer = new HashMap<>();
         partitions.forEach((partition, spec) -> answer.put(
                 partition,
@@ -278,6 +284,15 @@ public final class FakeSource implements WireClient {
         CompletableFuture<Map<TopicPartition, EpochEnd>> response = new CompletableFuture<>();
         heldLookups.put(response, answer);
         return response;
+    }
+
+    /** Lets further offset lookups wait indefinitely. */
+    public synchronized void holdOffsets() {
+        holdsOffsets = true;
+    }
+
+    public synchronized List<CompletableFuture<Map<TopicPartition, ListedOffset>>> heldOffsets() {
+        return List.copyOf(heldOffsets);
     }
 
     /** Delays the responses to further epoch lookups. */

@@ -29,6 +29,8 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
     private final List<Listener> listeners = new ArrayList<>();
     private final List<List<StateRecord>> writes = new ArrayList<>();
     private @Nullable RuntimeException refusal;
+    private final List<CompletableFuture<Void>> held = new ArrayList<>();
+    private boolean unavailable;
     private int refused;
     private Consumer<List<StateRecord>> written = records -> {};
     private Health health = Health.HEALTHY;
@@ -42,6 +44,16 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
     /** Sets an action that runs on the writing thread right after each batch is written, to simulate a concurrent writer. */
     public synchronized void afterWrite(Consumer<List<StateRecord>> listener) {
         written = listener;
+    }
+
+    /** Lets further writes wait indefinitely. */
+    public synchronized void unavailable() {
+        unavailable = true;
+    }
+
+    /** Returns the results of the writes since {@link #unavailable}. */
+    public synchronized List<CompletableFuture<Void>> held() {
+        return List.copyOf(held);
     }
 
     /** Returns the number of rejected writes. */
@@ -82,6 +94,10 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
 
     @Override
     public synchronized CompletableFuture<Void> write(List<StateRecord> records) {
+        if (unavailable) {
+            held.add(new CompletableFuture<>());
+            return held.getLast();
+        }
         if (refusal != null) {
             refused++;
             return CompletableFuture.failedFuture(refusal);

@@ -30,7 +30,8 @@ public final class FakeTopics implements SourceAccess {
     private final Map<String, ClusterMetadata.Topic> topics = new TreeMap<>();
     private final Map<String, List<Hop>> upstream = new TreeMap<>();
     private final FakeAdmin admin = new FakeAdmin();
-    private SourcePosition position = new SourcePosition.Absent();
+    private CompletableFuture<SourcePosition> position = CompletableFuture.completedFuture(new SourcePosition.Absent());
+    private int positionRequests;
     private List<UnfinishedSwitchover> switchovers = List.of();
     private List<MirroredTopic> opposite = List.of();
     private Set<UUID> drilled = Set.of();
@@ -149,7 +150,16 @@ public final class FakeTopics implements SourceAccess {
 
     /** Sets the position that the source reports for its own mirrors of this cluster, for every partition. */
     public synchronized void position(SourcePosition said) {
-        position = said;
+        position = CompletableFuture.completedFuture(said);
+    }
+
+    /** Sets the future that further requests for a position wait for. */
+    public synchronized void holdPosition(CompletableFuture<SourcePosition> response) {
+        position = response;
+    }
+
+    public synchronized int positionRequests() {
+        return positionRequests;
     }
 
     @Override
@@ -159,7 +169,8 @@ public final class FakeTopics implements SourceAccess {
 
     @Override
     public synchronized CompletableFuture<SourcePosition> position(PartitionId partition, String topic) {
-        return CompletableFuture.completedFuture(position);
+        positionRequests++;
+        return position.copy();
     }
 
     @Override

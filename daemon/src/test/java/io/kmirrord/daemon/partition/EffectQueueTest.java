@@ -3,6 +3,7 @@ package io.kmirrord.daemon.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.daemon.fake.RecordedStates;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
@@ -11,13 +12,18 @@ import io.kmirrord.statemachine.Event;
 import io.kmirrord.statemachine.FencePhase;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.PartitionState;
+import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -108,6 +114,32 @@ final class EffectQueueTest {
         answer(1, stopped);
         assertThat(reported).as("a subsequent timer has no result of its own").endsWith(stopped);
         assertThat(begun).endsWith(RETRY);
+    }
+
+    private static Effect persist(long generation, int step) {
+        StateRecord record = RecordedStates.of("m", "t", ID.topicId(), 0, generation, StateName.MIRRORING, null);
+        return new Effect.PersistState(
+                new EffectId(generation, 2, step),
+                ID,
+                ((RecordValue.MirrorPartitionState) Objects.requireNonNull(record.value())).state());
+    }
+
+    @Test
+    void onlyTheLatestOfTheStatesThatAllowNoActionWaitsForTheStateTopic() {
+        run(() -> {
+            IntStream.rangeClosed(0, 1_000).forEach(step -> line.add(STATE, List.of(persist(1, step))));
+            line.add(STATE, List.of(persist(2, 1)));
+            line.add(STATE, List.of(persist(2, 2), FENCE));
+            line.add(STATE, List.of(persist(2, 3)));
+        });
+
+        for (int number = 0; number < 6; number++) {
+            CompletableFuture<Optional<Event>> written = answers.get(number);
+            run(() -> written.complete(Optional.empty()));
+        }
+
+        assertThat(begun)
+                .containsExactly(persist(1, 0), persist(1, 1_000), persist(2, 1), persist(2, 2), FENCE, persist(2, 3));
     }
 
     @Test

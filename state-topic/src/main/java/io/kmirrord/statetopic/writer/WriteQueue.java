@@ -2,22 +2,24 @@
 package io.kmirrord.statetopic.writer;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.kafka.common.errors.InterruptException;
 
 /** The queue of pending writes, in order. Thread-safe. Waiting methods throw {@link InterruptException} when interrupted. */
+@SuppressWarnings("UndefinedEquals") // Futures are distinguished by identity.
 final class WriteQueue {
     private static final long MAX_GROUP_BYTES = 2L << 20;
     private static final long GATHER_NANOS = Duration.ofMillis(15).toNanos();
     private static final long MOST_GATHER_NANOS = 5 * GATHER_NANOS;
 
     private final int maxWrites;
-    private final Deque<PendingWrite> pending = new ArrayDeque<>();
+    private final SequencedMap<CompletableFuture<Void>, PendingWrite> pending = new LinkedHashMap<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private boolean closed;
@@ -26,16 +28,26 @@ final class WriteQueue {
         this.maxWrites = maxWrites;
     }
 
-    /** Returns whether the write was accepted: false once closed. */
+    /** Returns whether the write was accepted: false once closed. It leaves the queue if its future is cancelled. */
     boolean offer(PendingWrite write) {
         lock.lock();
         try {
             if (closed) {
                 return false;
             }
-            pending.add(write);
+            pending.put(write.done(), write);
+            var _ = write.done().whenComplete((nothing, problem) -> withdraw(write));
             changed.signalAll();
             return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void withdraw(PendingWrite write) {
+        lock.lock();
+        try {
+            pending.remove(write.done());
         } finally {
             lock.unlock();
         }
@@ -49,14 +61,18 @@ final class WriteQueue {
                 changed.await();
             }
             gather();
+            // The gathered writes may have been withdrawn, and an empty group would end the writer.
+            while (pending.isEmpty() && !closed) {
+                changed.await();
+            }
             List<PendingWrite> group = new ArrayList<>();
             long bytes = 0;
             while (group.size() < maxWrites && !pending.isEmpty()) {
-                bytes += pending.element().bytes();
+                bytes += pending.firstEntry().getValue().bytes();
                 if (!group.isEmpty() && bytes > MAX_GROUP_BYTES) {
                     break;
                 }
-                group.add(pending.remove());
+                group.add(pending.pollFirstEntry().getValue());
             }
             return group;
         } catch (InterruptedException e) {
@@ -113,7 +129,7 @@ final class WriteQueue {
     List<PendingWrite> rest() {
         lock.lock();
         try {
-            List<PendingWrite> rest = List.copyOf(pending);
+            List<PendingWrite> rest = List.copyOf(pending.values());
             pending.clear();
             return rest;
         } finally {

@@ -8,6 +8,7 @@ import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
 import io.kmirrord.daemon.controller.ControllerCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.protocol.net.Futures;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -58,9 +59,7 @@ public final class CleanerLimits {
                 .filter(topic -> replicated.contains(topic.topic()) && !isPlaced(topic))
                 .toList();
         try {
-            all(missing.stream()
-                    .map(topic -> limit(topic, Map.of()).thenRun(() -> placed.put(topic.topic(), topic.generation())))
-                    .toList());
+            all(missing.stream().map(this::place).toList());
         } catch (NoAnswerException e) {
             if (placed.isEmpty()) {
                 throw e;
@@ -71,6 +70,11 @@ public final class CleanerLimits {
                 .filter(this::isPlaced)
                 .map(DesiredTopic::topic)
                 .collect(Collectors.toSet());
+    }
+
+    private CompletableFuture<Void> place(DesiredTopic topic) {
+        CompletableFuture<?> call = limit(topic, Map.of());
+        return Futures.cancelling(call, call.thenRun(() -> placed.put(topic.topic(), topic.generation())));
     }
 
     private boolean isPlaced(DesiredTopic topic) {
@@ -147,9 +151,14 @@ public final class CleanerLimits {
     }
 
     private static void all(List<? extends CompletableFuture<?>> calls) {
-        await(
-                "the cleaner limits cannot be written",
-                () -> CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
-                        .orTimeout(10, TimeUnit.SECONDS));
+        try {
+            await(
+                    "the cleaner limits cannot be written",
+                    () -> CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
+                            .orTimeout(10, TimeUnit.SECONDS));
+        } finally {
+            // Each retry calls again, so these would pile up while the controller is unavailable.
+            calls.forEach(call -> call.cancel(false));
+        }
     }
 }

@@ -14,6 +14,7 @@ import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.MirrorReports;
 import io.kmirrord.statemachine.view.CleanerConfigs;
@@ -33,6 +34,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -64,6 +66,8 @@ public final class FailbackDeadlines {
         long dueMs;
         long uncleanedMs;
         long sourceDueMs;
+        /** The last request to the source. One that has timed out here still waits there, so no other is sent until it has ended. */
+        CompletableFuture<?> request = CompletableFuture.completedFuture(null);
         /** The deadline to warn about; 0 for none. */
         long warningMs;
         /** Set once the source has been queried, and did not replicate the topic. */
@@ -215,16 +219,16 @@ public final class FailbackDeadlines {
             return;
         }
         watch.warningMs = deadline;
-        if (now >= watch.sourceDueMs) {
+        if (now >= watch.sourceDueMs && watch.request.isDone()) {
             watch.sourceDueMs = now + SLOW_MS;
             Map.Entry<Integer, Recorded> any =
                     stop.partitions().entrySet().iterator().next();
             PartitionId id = new PartitionId(
                     calls.mirror(), Objects.requireNonNull(stop.desired().topicId()), any.getKey());
-            var _ = calls.parts()
-                    .source()
-                    .position(id, stop.desired().topic())
-                    .thenApply(any.getValue()::isFailedBack)
+            CompletableFuture<SourcePosition> position =
+                    calls.parts().source().position(id, stop.desired().topic());
+            watch.request = position;
+            var _ = position.thenApply(any.getValue()::isFailedBack)
                     .orTimeout(SOURCE_SECONDS, TimeUnit.SECONDS)
                     .whenComplete((failedBack, problem) -> {
                         LOG.debug(
