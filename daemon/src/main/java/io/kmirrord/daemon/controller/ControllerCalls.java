@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * Sends requests to the active controller to create topics, move fences, raise leader epochs and reserve producer ids. Each call is safe to
  * repeat, and is retried until the controller responds or the timeout expires. Calls for partitions of one topic are merged. Thread-safe;
  * does not block. Futures complete on a thread of the bridge's client, or fail with a {@link BridgeException} or an
- * {@link java.io.IOException}.
+ * {@link java.io.IOException}. Cancelling the result of a call that returns the bridge's response withdraws the call, unless it has been sent.
  */
 public final class ControllerCalls {
     /** In place of a partition: all partitions of the topic, including future ones. */

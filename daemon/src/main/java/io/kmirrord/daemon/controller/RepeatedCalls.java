@@ -8,18 +8,22 @@ import io.kmirrord.bridge.wire.Frames;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.protocol.Backoff;
+import io.kmirrord.protocol.net.Futures;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Sends requests to the local bridge, and retries them after retriable errors. It sends only as many at a time as the bridge forwards
- * together; the others wait in a queue, where their timeout has not started yet. Thread-safe.
+ * together; the others wait in a queue, where their timeout has not started yet. A request whose result is cancelled is neither
+ * sent nor retried any more. Thread-safe.
  */
+@SuppressWarnings("UndefinedEquals") // Futures are distinguished by identity.
 final class RepeatedCalls {
     private static final int AT_ONCE = 64;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -28,7 +32,7 @@ final class RepeatedCalls {
 
     private final BridgeClient bridge;
     private final Backoff backoff;
-    private final Deque<Runnable> waiting = new ArrayDeque<>();
+    private final SequencedMap<CompletableFuture<?>, Runnable> waiting = new LinkedHashMap<>();
     private int underWay;
 
     RepeatedCalls(BridgeClient bridge, Backoff backoff) {
@@ -41,7 +45,8 @@ final class RepeatedCalls {
         Runnable first = () -> attempt(request, form, System.nanoTime() + PATIENCE.toNanos(), 1, outcome);
         synchronized (this) {
             if (underWay == AT_ONCE) {
-                waiting.add(first);
+                waiting.put(outcome, first);
+                Futures.onEnd(outcome, () -> withdraw(outcome));
                 return outcome;
             }
             underWay++;
@@ -50,19 +55,27 @@ final class RepeatedCalls {
         return outcome;
     }
 
+    private synchronized void withdraw(CompletableFuture<?> outcome) {
+        waiting.remove(outcome);
+    }
+
     private void ended() {
-        Runnable next;
+        Map.Entry<CompletableFuture<?>, Runnable> next;
         synchronized (this) {
-            next = waiting.poll();
+            next = waiting.pollFirstEntry();
             underWay -= next == null ? 1 : 0;
         }
         if (next != null) {
-            next.run();
+            next.getValue().run();
         }
     }
 
     private <R extends Response> void attempt(
             Request request, Class<R> form, long deadlineNs, int number, CompletableFuture<R> outcome) {
+        if (outcome.isDone()) {
+            ended();
+            return;
+        }
         var _ = bridge.send(request, form).whenComplete((answer, failure) -> {
             if (failure == null) {
                 ended();

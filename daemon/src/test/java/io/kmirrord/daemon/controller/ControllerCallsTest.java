@@ -155,6 +155,44 @@ final class ControllerCallsTest {
     }
 
     @Test
+    void cancelledCallsOfManyTopicsAreNeitherSentNorRetried() {
+        CompletableFuture<Response> silent = new CompletableFuture<>();
+        bridge.rule(request -> silent);
+        List<CompletableFuture<Response.Written>> abandoned = IntStream.range(0, 1_000)
+                .mapToObj(topic -> calls.raiseEpoch(new UUID(2, topic), REF, 0, 9))
+                .toList();
+        int inFlight = bridge.requests().size();
+        CompletableFuture<?> wanted = stop(0);
+
+        abandoned.forEach(call -> call.cancel(false));
+        bridge.rule(request -> null);
+        silent.completeExceptionally(new IOException("no response in time"));
+
+        assertThat(wanted).succeedsWithin(LONG);
+        assertThat(bridge.requests(Request.EnsureEpoch.class)).hasSize(inFlight).hasSizeLessThan(100);
+    }
+
+    @Test
+    void aCancelledPartitionLeavesItsMergedCallToTheOthers() {
+        CompletableFuture<Response> silent = new CompletableFuture<>();
+        bridge.rule(request -> silent);
+        List<CompletableFuture<Response.FenceAdvanced>> stops =
+                IntStream.range(0, 4).mapToObj(this::stop).toList();
+        CompletableFuture<Response> second = new CompletableFuture<>();
+        bridge.rule(request -> second);
+
+        stops.get(1).cancel(false);
+        silent.complete(new Response.FenceAdvanced(-1, 7));
+        stops.get(2).cancel(false);
+        second.complete(new Response.FenceAdvanced(-1, 7));
+
+        assertThat(stops.get(3)).isCompleted();
+        assertThat(bridge.requests(Request.AdvanceFence.class))
+                .extracting(Request.AdvanceFence::partitions)
+                .containsExactly(List.of(0), List.of(2, 3));
+    }
+
+    @Test
     void partitionsThatComeBeforeTheFirstCallJoinIt() {
         List<Runnable> delayed = new ArrayList<>();
         ControllerCalls gathered =
