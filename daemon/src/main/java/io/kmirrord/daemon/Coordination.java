@@ -205,7 +205,6 @@ final class Coordination implements AutoCloseable {
                 holds::topics,
                 holds::moved,
                 rehearser::last,
-                controller::supportsConsistentFailover,
                 config.runtime().heartbeatInterval(),
                 System::currentTimeMillis);
         started.start();

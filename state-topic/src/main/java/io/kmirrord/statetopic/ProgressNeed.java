@@ -3,8 +3,6 @@ package io.kmirrord.statetopic;
 
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
-import io.kmirrord.statemachine.settings.Capability;
-import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.Collection;
 import java.util.HashMap;
@@ -22,26 +20,21 @@ import org.jspecify.annotations.Nullable;
  * @param topicIds the topics of interest, by mirror
  * @param leaderEpochs the partitions for which older reports are searched, each with the lowest leader epoch of a report that ends the
  *     search: a former leader's daemon can still be writing
- * @param rates whether the {@link Activity} is needed even if it has to be derived from the reports of an earlier release
  * @param daemons the last heartbeats
  */
 public record ProgressNeed(
-        Map<String, Set<UUID>> topicIds, Map<PartitionId, Integer> leaderEpochs, boolean rates, List<Daemon> daemons) {
+        Map<String, Set<UUID>> topicIds, Map<PartitionId, Integer> leaderEpochs, List<Daemon> daemons) {
 
     /**
      * Locates the last reports of a daemon.
      *
      * @param heartbeatMs wall clock of the daemon
-     * @param changesOnly whether it is of a release that writes no snapshots
      */
-    public record Daemon(int nodeId, long heartbeatMs, boolean changesOnly) {
+    public record Daemon(int nodeId, long heartbeatMs) {
         /** Returns one for each heartbeat. Runs on the view's thread. */
         public static List<Daemon> all(StateView view) {
             return view.heartbeats().entrySet().stream()
-                    .map(node -> new Daemon(
-                            node.getKey(),
-                            node.getValue().atMs(),
-                            !DaemonSupport.has(node.getValue(), Capability.PROGRESS_SNAPSHOTS)))
+                    .map(node -> new Daemon(node.getKey(), node.getValue().atMs()))
                     .toList();
         }
     }
@@ -53,7 +46,7 @@ public record ProgressNeed(
     }
 
     /** Returns the need for the topics with matching names of a mirror, or of all mirrors for null. Runs on the view's thread. */
-    public static ProgressNeed of(StateView view, @Nullable String mirror, Predicate<String> topics, boolean rates) {
+    public static ProgressNeed of(StateView view, @Nullable String mirror, Predicate<String> topics) {
         Map<String, Set<UUID>> topicIds = new HashMap<>();
         for (String name : mirror == null ? view.mirrors() : List.of(mirror)) {
             Set<UUID> ids = new HashSet<>();
@@ -70,7 +63,7 @@ public record ProgressNeed(
                 view.partition(id).ifPresent(state -> leaderEpochs.put(id, lowestEpoch(state)));
             }
         }
-        return new ProgressNeed(topicIds, leaderEpochs, rates, Daemon.all(view));
+        return new ProgressNeed(topicIds, leaderEpochs, Daemon.all(view));
     }
 
     /** Returns the need for the last known offsets of partitions, from any leader. */
@@ -81,7 +74,7 @@ public record ProgressNeed(
             topicIds.computeIfAbsent(id.mirror(), mirror -> new HashSet<>()).add(id.topicId());
             leaderEpochs.put(id, -1);
         }
-        return new ProgressNeed(topicIds, leaderEpochs, false, daemons);
+        return new ProgressNeed(topicIds, leaderEpochs, daemons);
     }
 
     /** A stop raises the epoch. Its loss needs only the source's end offset, of which any report is a lower bound. */

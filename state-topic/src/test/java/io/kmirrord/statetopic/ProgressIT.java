@@ -92,7 +92,7 @@ final class ProgressIT {
             Waiting.until("the report is read", () -> !read(later, report).isEmpty());
             Map<String, Set<UUID>> topics =
                     Map.of("west", Set.of(report.partition().topicId()));
-            assertThat(get(later.read(new ProgressNeed(topics, Map.of(), true, List.of()), PATIENCE)))
+            assertThat(get(later.read(new ProgressNeed(topics, Map.of(), List.of()), PATIENCE)))
                     .isEmpty();
         }
     }

@@ -218,12 +218,9 @@ public final class Destination implements AutoCloseable {
 
     /**
      * Returns the progress of the matching topics of a mirror, or of all mirrors for null. If it cannot be read, returns nothing and warns.
-     *
-     * @param rates whether rates and record sizes are needed besides the newest offsets
      */
-    public Map<PartitionId, PartitionProgress> progress(
-            @Nullable String mirror, Predicate<String> wanted, boolean rates) {
-        ProgressNeed need = read(view -> ProgressNeed.of(view, mirror, wanted, rates));
+    public Map<PartitionId, PartitionProgress> progress(@Nullable String mirror, Predicate<String> wanted) {
+        ProgressNeed need = read(view -> ProgressNeed.of(view, mirror, wanted));
         try {
             return reads.progress(need);
         } catch (CliException e) {
@@ -232,10 +229,10 @@ public final class Destination implements AutoCloseable {
         }
     }
 
-    /** Like {@link #progress} without rates, for an emergency: returns only the reports that are found within seconds. */
+    /** Like {@link #progress}, for an emergency: returns only the reports that are found within seconds. */
     public Map<PartitionId, PartitionProgress> progressAtHand(String mirror, Predicate<String> wanted) {
         try {
-            ProgressNeed need = read(view -> ProgressNeed.of(view, mirror, wanted, false));
+            ProgressNeed need = read(view -> ProgressNeed.of(view, mirror, wanted));
             return reads.progressAtHand(need);
         } catch (CliException e) {
             return Map.of();

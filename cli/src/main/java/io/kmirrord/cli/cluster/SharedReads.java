@@ -93,10 +93,6 @@ final class SharedReads {
                             .addAll(ids));
             epochs.putAll(need.leaderEpochs());
         }
-        return new ProgressNeed(
-                topicIds,
-                epochs,
-                needs.stream().anyMatch(ProgressNeed::rates),
-                needs.get(needs.size() - 1).daemons());
+        return new ProgressNeed(topicIds, epochs, needs.get(needs.size() - 1).daemons());
     }
 }

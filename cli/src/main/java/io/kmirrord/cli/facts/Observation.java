@@ -76,7 +76,6 @@ public record Observation(
     }
 
     private Evidence evidence(Predicate<String> wanted, Predicate<Rehearsal.Fault> faults) {
-        Map<Integer, Long> reportingMs = reportingNodes();
         List<PartitionEvidence> partitions = new ArrayList<>();
         for (StateView.DesiredTopic desired : facts.topics().values()) {
             if (!wanted.test(desired.topic())) {
@@ -87,7 +86,7 @@ public record Observation(
             int count =
                     Math.max(topic == null ? 0 : topic.leaders().size(), states.isEmpty() ? 0 : states.lastKey() + 1);
             for (int partition = 0; partition < count; partition++) {
-                partitions.add(partition(desired, partition, states.get(partition), reportingMs));
+                partitions.add(partition(desired, partition, states.get(partition)));
             }
             if (count == 0 && desired.state() != Desired.STOPPED) {
                 partitions.add(new PartitionEvidence(
@@ -161,8 +160,7 @@ public record Observation(
         return desired == null || partition.partition() < 0 ? null : report(desired, partition.partition());
     }
 
-    private PartitionEvidence partition(
-            StateView.DesiredTopic desired, int partition, @Nullable Recorded state, Map<Integer, Long> reportingMs) {
+    private PartitionEvidence partition(StateView.DesiredTopic desired, int partition, @Nullable Recorded state) {
         DestinationTopic topic = topics.get(desired.topic());
         int leader = topic == null || partition >= topic.leaders().size()
                 ? DestinationTopic.NO_LEADER
@@ -182,7 +180,7 @@ public record Observation(
                 partition,
                 desired.state(),
                 state == null || state.id().generation() < desired.generation() ? null : state,
-                source(report, following && fromLeader, reportingMs),
+                source(report, following && fromLeader),
                 new PartitionEvidence.Local(
                                 report == null ? -1 : report.localEnd(),
                                 Reason.ofPartition(desired, partition, state, topic, heartbeats),
@@ -207,36 +205,19 @@ public record Observation(
     }
 
     /** @param replicating whether the report is from the daemon that replicates the partition now */
-    private SourceEnd source(@Nullable PartitionProgress report, boolean replicating, Map<Integer, Long> reportingMs) {
+    private SourceEnd source(@Nullable PartitionProgress report, boolean replicating) {
         if (report == null || report.sourceEnd() < 0) {
             return SourceEnd.UNKNOWN;
         }
         int node = report.confirmation().nodeId();
-        long untilMs = report.snapshot() ? report.atMs() : reportingMs.getOrDefault(node, report.atMs());
         RecordValue.Heartbeat heartbeat = replicating && report.confirmation().current() ? running(node) : null;
-        return heartbeat == null || heartbeat.atMs() - untilMs > REPORTS_MS
+        return heartbeat == null || heartbeat.atMs() - report.atMs() > REPORTS_MS
                 ? new SourceEnd(
                         report.sourceLogStart(),
                         report.sourceEnd(),
                         report.sourceEndAtMs(),
                         SourceEnd.Basis.UNCONFIRMED)
-                : new SourceEnd(report.sourceLogStart(), report.sourceEnd(), untilMs, SourceEnd.Basis.CONFIRMED);
-    }
-
-    /**
-     * Returns the time of the newest report of this mirror from each daemon that writes no snapshots. Such a daemon
-     * writes every change, so its older reports hold until then.
-     */
-    private Map<Integer, Long> reportingNodes() {
-        Map<Integer, Long> newestMs = new HashMap<>();
-        progress.forEach((id, report) -> {
-            if (id.mirror().equals(facts.mirror())
-                    && !report.snapshot()
-                    && report.confirmation().current()) {
-                newestMs.merge(report.confirmation().nodeId(), report.atMs(), Math::max);
-            }
-        });
-        return newestMs;
+                : new SourceEnd(report.sourceLogStart(), report.sourceEnd(), report.atMs(), SourceEnd.Basis.CONFIRMED);
     }
 
     /** Returns the heartbeat of a working daemon. One that is dated in the future may be from a daemon that stopped long ago. */

@@ -212,10 +212,10 @@ public enum CliError {
             2052,
             "the destination's create-topic policy rejects a topic that kmirrord needs: %s",
             "exempt the topic from the policy, or create it with kafka-topics.sh and the nearest values that the policy accepts, keeping its partition count and cleanup.policy; then retry"),
-    NO_OFFSET_GAP(
-            2060,
-            "cannot fail over mirror '%s' with an offset gap of %s, and nothing was changed: the daemons on these nodes are older than 0.4.0: %s",
-            "upgrade them and their storage bridges, or pass --offset-gap 0 to fail over without a gap"),
+    UNSUPPORTED_RELEASE(
+            2061,
+            "these components are older than %s, the oldest release that works with this one: %s",
+            "upgrade them to {1:VERSION} first, with that release's mirrorctl and upgrade notes. A failover is not rejected"),
     API_NOT_FOUND(
             2070,
             "there is no such %s",

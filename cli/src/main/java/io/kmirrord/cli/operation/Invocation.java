@@ -5,15 +5,19 @@ import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.cluster.Destinations;
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.ProgressLines;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Releases;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateView;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -94,11 +98,27 @@ public record Invocation(
         return open(cluster, create);
     }
 
-    /** Opens the state topic of another cluster. */
+    /**
+     * Opens the state topic of another cluster.
+     *
+     * @throws CliException UNSUPPORTED_RELEASE
+     */
     public Destination open(Endpoint other, boolean create) {
         Destination destination = destinations.open(other.config(), create, clock);
+        Optional<CliException> unsupported = unsupportedRelease(destination);
+        if (unsupported.isPresent()) {
+            destination.close();
+            throw unsupported.get();
+        }
         other.name().map(this::notingOn).orElse(this).noteIdleDaemons(destination);
         return destination;
+    }
+
+    private Optional<CliException> unsupportedRelease(Destination destination) {
+        List<String> older = destination.read(view -> Releases.componentsBefore(view, Releases.OLDEST, clock.millis()));
+        return older.isEmpty()
+                ? Optional.empty()
+                : Optional.of(CliError.UNSUPPORTED_RELEASE.with(Releases.OLDEST, Texts.some(older)));
     }
 
     /** Reports the daemons that would not carry out the request. */
@@ -112,7 +132,7 @@ public record Invocation(
     }
 
     /**
-     * Opens the readable part of the destination's state, as in an outage.
+     * Opens the readable part of the destination's state, as in an outage. An unsupported release is only a warning, because a failover must not depend on an upgrade.
      *
      * @param mirror that must be readable, empty for none
      * @throws CliException LEADERLESS
@@ -130,6 +150,8 @@ public record Invocation(
                     + (unreadable.size() == 1 ? "partition " + unreadable.first() : "partitions " + unreadable)
                     + ": the affected state is unknown");
         }
+        unsupportedRelease(destination)
+                .ifPresent(e -> note("warning: " + e.detail() + "; upgrade them to " + Releases.OLDEST + " first"));
         noteIdleDaemons(destination);
         return destination;
     }

@@ -14,11 +14,9 @@ import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Touch;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.ClosedPartitions;
 import io.kmirrord.statemachine.view.DaemonRequest.WriteCheck;
-import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import java.time.Duration;
@@ -28,9 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -58,7 +54,6 @@ final class LeaderChecks {
     /** The results that replace those of closed and unconfirmed partitions. */
     private final Map<PartitionResult, PartitionResult> failed = new HashMap<>();
 
-    private final Set<Integer> olderNodes = new TreeSet<>();
     private Duration round = FIRST_ROUND;
     private long endNs;
 
@@ -101,14 +96,9 @@ final class LeaderChecks {
         } catch (CliException e) {
             pending.keySet().forEach(id -> unconfirmed(id, e.detail()));
         }
-        List<String> notes = olderNodes.isEmpty()
-                ? List.of()
-                : List.of("warning: the daemons on nodes " + olderNodes
-                        + " are too old to confirm that their partitions accept writes");
         return report.withPartitions(report.partitions().stream()
-                        .map(one -> failed.getOrDefault(one, one))
-                        .toList())
-                .with(notes, Map.of());
+                .map(one -> failed.getOrDefault(one, one))
+                .toList());
     }
 
     /** Checks the pending partitions once, and returns whether none is left. */
@@ -179,16 +169,6 @@ final class LeaderChecks {
                         .filter(node -> heartbeats.problem(node).isEmpty())
                         .toList()
                 : List.of(leader);
-        for (int node : nodes) {
-            RecordValue.Heartbeat heartbeat = heartbeats.byNode().get(node);
-            if (heartbeat != null
-                    && heartbeat.problem().isEmpty()
-                    && !DaemonSupport.has(heartbeat, Capability.WRITE_CHECK)) {
-                olderNodes.add(node);
-                failed.remove(pending.remove(id));
-                return List.of();
-            }
-        }
         String problem = topic.isHidden() ? "" : heartbeats.problem(leader);
         unconfirmed(id, problem.isEmpty() ? "no daemon has responded as its leader's" : problem);
         return nodes;

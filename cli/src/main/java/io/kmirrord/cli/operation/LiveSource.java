@@ -3,16 +3,13 @@ package io.kmirrord.cli.operation;
 
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.cluster.DestinationTopic;
-import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.statemachine.codec.OutcomeParts;
 import io.kmirrord.statemachine.codec.SurveyCodec;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.PromotionOutlook;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -39,7 +36,7 @@ public record LiveSource(Invocation call) {
      */
     public Response survey(Destination destination, TopicPatterns patterns, Duration timeout) {
         try {
-            Optional<SurveyResult.Unavailable> unserved = unserved(destination, Capability.SURVEY);
+            Optional<SurveyResult.Unavailable> unserved = unserved(destination);
             return unserved.isPresent() ? new Response(unserved.get()) : request(destination, patterns, timeout);
         } catch (CliException e) {
             return new Response(new SurveyResult.Unavailable(
@@ -47,24 +44,16 @@ public record LiveSource(Invocation call) {
         }
     }
 
-    /** Returns why a request would get no response; empty if the coordinator is running and has the capability. */
-    public Optional<SurveyResult.Unavailable> unserved(Destination destination, Capability capability) {
+    /** Returns why a request would get no response; empty if the coordinator is running. */
+    public Optional<SurveyResult.Unavailable> unserved(Destination destination) {
         int node = destination.coordinatorNode(call.mirror());
-        Heartbeats heartbeats = call.heartbeats(destination);
         String problem = node == DestinationTopic.NO_LEADER
                 ? "its partition of the state topic has no leader"
-                : heartbeats.problem(node);
-        RecordValue.Heartbeat heartbeat = heartbeats.byNode().get(node);
-        if (heartbeat == null || !problem.isEmpty()) {
-            return Optional.of(new SurveyResult.Unavailable(
-                    SurveyResult.Cause.NO_COORDINATOR, "the mirror has no coordinator: " + problem));
-        }
-        return DaemonSupport.has(heartbeat, capability)
+                : call.heartbeats(destination).problem(node);
+        return problem.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new SurveyResult.Unavailable(
-                        SurveyResult.Cause.OLDER_DAEMON,
-                        "the mirror's coordinator, the daemon on node " + node + ", has version "
-                                + heartbeat.daemonVersion() + ", which does not support this check of the source"));
+                        SurveyResult.Cause.NO_COORDINATOR, "the mirror has no coordinator: " + problem));
     }
 
     private Response request(Destination destination, TopicPatterns patterns, Duration timeout) {

@@ -15,7 +15,6 @@ import io.kmirrord.statemachine.permission.Needs;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.permission.Scope;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.GroupSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
@@ -56,7 +55,6 @@ public final class PermissionCheck {
     private final Set<String> untested = new LinkedHashSet<>();
     private boolean callerTested;
     private boolean silent;
-    private boolean older;
 
     private record Entry(MissingGrant missing, Need need) {}
 
@@ -210,11 +208,6 @@ public final class PermissionCheck {
         outcome.missing().forEach(missing -> (missing.role() == Role.MIRROR ? source : destination).add(missing));
     }
 
-    /** Notes a daemon whose release cannot test its permissions. */
-    void addOlderDaemon() {
-        older = true;
-    }
-
     /** Makes all grants of the daemons' role candidates: a daemon that cannot use the state topic cannot report that, or its principal. */
     public void addSilentDaemon() {
         silent = true;
@@ -251,9 +244,6 @@ public final class PermissionCheck {
         if (!callerTested) {
             callerTested = true;
             testCaller();
-        }
-        if (older && destination.authorizes) {
-            untested.add("the daemons that run a release before " + Capability.PERMISSION_CHECK.release());
         }
         if (silent && destination.authorizes) {
             addCandidates();

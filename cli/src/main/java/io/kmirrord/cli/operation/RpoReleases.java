@@ -8,9 +8,7 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.RpoOutcome;
 import io.kmirrord.statemachine.view.RpoReport;
@@ -83,11 +81,7 @@ record RpoReleases(Invocation call, Destination destination, MirrorSnapshot fact
 
     /** Returns the topics whose limit has ended; empty if that is unknown because the daemons are down, as for {@code kmirrord --release-rpo}. */
     private Optional<Set<String>> ended(Destination source, Set<String> topics) {
-        Heartbeats heartbeats = call.heartbeats(source);
-        List<Integer> reporting = heartbeats.byNode().entrySet().stream()
-                .filter(one -> DaemonSupport.has(one.getValue(), Capability.RPO_POLICY))
-                .map(Map.Entry::getKey)
-                .toList();
+        List<Integer> reporting = List.copyOf(call.heartbeats(source).byNode().keySet());
         if (reporting.isEmpty()) {
             return Optional.of(Set.of());
         }

@@ -3,13 +3,9 @@ package io.kmirrord.cli.operation;
 
 import io.kmirrord.bridge.rpo.Limit;
 import io.kmirrord.cli.cluster.Destination;
-import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.rpo.SourceLimits;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.DaemonSupport;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import io.kmirrord.statemachine.view.RpoOutcome;
 import java.time.Duration;
@@ -29,27 +25,19 @@ import java.util.function.BiFunction;
 public record RpoRequests(Invocation call, Destination cluster, String role, Duration timeout) {
     private static final String INTERRUPTED = "run the command again to complete it";
 
-    /** Waits for a working daemon with a capability beside every broker. Daemons report only once a state topic exists. */
-    public void requireDaemons(Capability capability) {
-        daemonProblem(capability)
-                .ifPresent(problem -> call.note("waiting for the daemons of the " + role + ": " + problem));
-        waiter().until(() -> daemonProblem(capability), Optional::isEmpty).ifPresent(problem -> {
+    /** Waits for a working daemon beside every broker. Daemons report only once a state topic exists. */
+    public void requireDaemons() {
+        daemonProblem().ifPresent(problem -> call.note("waiting for the daemons of the " + role + ": " + problem));
+        waiter().until(this::daemonProblem, Optional::isEmpty).ifPresent(problem -> {
             throw new FailedException("on the " + role + ", " + problem);
         });
     }
 
-    /** Returns why some broker has no working daemon with a capability; empty if all have one. */
-    public Optional<String> daemonProblem(Capability capability) {
-        Heartbeats heartbeats = call.heartbeats(cluster);
+    /** Returns why some broker has no working daemon; empty if all have one. */
+    public Optional<String> daemonProblem() {
         return cluster.brokers().stream()
                 .sorted()
-                .map(node -> {
-                    RecordValue.Heartbeat heartbeat = heartbeats.byNode().get(node);
-                    return heartbeat == null || DaemonSupport.has(heartbeat, capability)
-                            ? heartbeats.problem(node)
-                            : "the daemon on node " + node + " has version " + heartbeat.daemonVersion()
-                                    + ", which does not support this RPO limit";
-                })
+                .map(call.heartbeats(cluster)::problem)
                 .filter(problem -> !problem.isEmpty())
                 .findFirst();
     }

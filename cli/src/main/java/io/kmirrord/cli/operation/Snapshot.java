@@ -7,7 +7,6 @@ import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.report.MirrorReport;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
@@ -25,17 +24,7 @@ public final class Snapshot {
     /** Reads one mirror, or all if none is named. */
     public static List<MirrorReport> of(
             Destination destination, Optional<String> mirror, TopicPatterns patterns, Heartbeats heartbeats) {
-        return reports(observe(destination, mirror, patterns, heartbeats), patterns);
-    }
-
-    /** Returns all mirrors without their rates and record sizes, which need many more reports of older daemons. */
-    public static List<MirrorReport> withoutRates(Destination destination, Heartbeats heartbeats) {
-        TopicPatterns all = Patterns.parse(List.of());
-        return reports(observe(destination, Optional.empty(), all, heartbeats, false), all);
-    }
-
-    private static List<MirrorReport> reports(List<Observation> observations, TopicPatterns patterns) {
-        return observations.stream()
+        return observe(destination, mirror, patterns, heartbeats).stream()
                 .map(seen -> MirrorReport.of(seen, wanted(patterns), seen.evidence(wanted(patterns))))
                 .toList();
     }
@@ -47,15 +36,6 @@ public final class Snapshot {
     /** Reads one mirror, or all if none is named. */
     public static List<Observation> observe(
             Destination destination, Optional<String> mirror, TopicPatterns patterns, Heartbeats heartbeats) {
-        return observe(destination, mirror, patterns, heartbeats, true);
-    }
-
-    private static List<Observation> observe(
-            Destination destination,
-            Optional<String> mirror,
-            TopicPatterns patterns,
-            Heartbeats heartbeats,
-            boolean rates) {
         var facts = destination.readToEnd(
                 view -> MirrorSnapshot.of(view, mirror.map(List::of).orElseGet(view::mirrors)));
         var names = new TreeSet<String>();
@@ -64,13 +44,13 @@ public final class Snapshot {
         var topics = destination.topics(names);
         Map<String, Integer> minInSync = minInSync(destination, topics);
         Set<Integer> brokers = names.isEmpty() ? Set.of() : destination.brokers();
-        var progress = destination.progress(mirror.orElse(null), wanted(patterns), rates);
+        var progress = destination.progress(mirror.orElse(null), wanted(patterns));
         return facts.stream()
                 .map(each -> new Observation(each, progress, heartbeats, topics, minInSync, brokers))
                 .toList();
     }
 
-    /** Observes one mirror for an emergency: without rates, and with the progress reports that are found within seconds. */
+    /** Observes one mirror for an emergency: with the progress reports that are found within seconds. */
     public static Observation atHand(
             Destination destination, MirrorSnapshot facts, Predicate<String> wanted, Heartbeats heartbeats) {
         Map<String, DestinationTopic> topics = destination.topics(

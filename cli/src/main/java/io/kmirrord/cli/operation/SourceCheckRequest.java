@@ -5,10 +5,8 @@ import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.plan.CheckPlan;
 import io.kmirrord.cli.report.CheckReport;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.CheckOutcome;
-import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -27,8 +25,6 @@ import java.util.stream.Stream;
  * @param advises whether it warns about the order of topics, which a readiness report does itself
  */
 public record SourceCheckRequest(Invocation call, Duration timeout, PermissionCheck permissions, boolean advises) {
-    private static final CheckOutcome.Start NOT_TESTED =
-            new CheckOutcome.Accepted("the destination was not tested, because a daemon runs an earlier release", "");
 
     public SourceCheckRequest(Invocation call, Duration timeout, PermissionCheck permissions) {
         this(call, timeout, permissions, true);
@@ -71,9 +67,6 @@ public record SourceCheckRequest(Invocation call, Duration timeout, PermissionCh
             } else {
                 responses.add(CheckOutcome.of(outcome.details()));
                 rows.addAll(CheckReport.rows(node, host, outcome));
-                if (heartbeat != null && !DaemonSupport.has(heartbeat, Capability.PERMISSION_CHECK)) {
-                    permissions.addOlderDaemon();
-                }
             }
         }
         responses.forEach(response -> permissions.add(response.permissions()));
@@ -96,7 +89,7 @@ public record SourceCheckRequest(Invocation call, Duration timeout, PermissionCh
                     responses.stream()
                             .flatMap(response -> response.start().stream())
                             .findFirst()
-                            .orElse(NOT_TESTED));
+                            .orElseGet(() -> new CheckOutcome.Accepted("no daemon tested the destination", "")));
             destination.read(view -> FullDisks.beforeStart(view, nodes)).ifPresent(full -> requireStart(report, full));
         }
         return report;

@@ -64,7 +64,7 @@ public record ConsistentPlan(
     }
 
     /** Returns the offset gap, 0 for none. The coordinator completes an unfinished failover before it starts another. */
-    public long pendingGap(StateView view) {
+    private long pendingGap(StateView view) {
         MirrorSnapshot facts = MirrorSnapshot.of(view, mirror);
         List<DesiredTopic> started = selected(facts).stream()
                 .filter(topic -> isUnfinished(facts, topic))
@@ -87,7 +87,7 @@ public record ConsistentPlan(
                 : message(false, expiresMs);
     }
 
-    /** Returns the request, in the form of release 0.2.0 unless an option needs the newer one. */
+    /** Returns the request, in its plain form unless an option needs the scoped one. */
     public DaemonRequest.CoordinatorRequest message(boolean preview, long expiresMs) {
         return excludes.isEmpty() && confirmedLoss == ScopedFailover.UNCONFIRMED
                 ? new DaemonRequest.ConsistentFailover(patterns.texts(), preview, expiresMs)

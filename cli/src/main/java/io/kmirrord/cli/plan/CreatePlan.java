@@ -2,12 +2,9 @@
 package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.io.CliError;
-import io.kmirrord.statemachine.settings.MirrorSetting;
-import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
-import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -45,26 +42,6 @@ public record CreatePlan(
     /** Plans a mirror with the current defaults. */
     public CreatePlan(String mirror, Map<String, String> config, TopicPatterns includes, TopicPatterns excludes) {
         this(mirror, config, includes, excludes, Editions.CURRENT);
-    }
-
-    /**
-     * Returns the plan without the dispensable settings that a daemon of the cluster would reject, so that an inherited setting does not
-     * block a reversal. A mirror that loses its fetch interval has none, also after an upgrade.
-     */
-    public CreatePlan forDaemonsOf(StateView view, long nowMs) {
-        Map<String, String> known = new TreeMap<>(config);
-        for (MirrorSetting.Requirement required : MirrorSetting.requirements(config)) {
-            if (required.since().dispensable()
-                    && !DaemonSupport.nodesWithout(view, required.since().capability(), nowMs)
-                            .isEmpty()) {
-                known.remove(required.key());
-            }
-        }
-        boolean withoutRounds =
-                config.containsKey(MirrorSettings.FETCH_INTERVAL) && !known.containsKey(MirrorSettings.FETCH_INTERVAL);
-        return known.equals(config)
-                ? this
-                : new CreatePlan(mirror, known, includes, excludes, withoutRounds ? Editions.WITHOUT_ROUNDS : edition);
     }
 
     /** Returns the mirror as the daemons are to check it. */

@@ -6,12 +6,10 @@ import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.settings.MirrorSetting;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.settings.Setting;
-import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -49,12 +47,6 @@ public final class DefinitionLimits {
         Map<String, String> changed = new TreeMap<>(next.config());
         present.ifPresent(stored -> changed.entrySet().removeAll(stored.config().entrySet()));
         requireLengths(key.mirror(), changed);
-        for (MirrorSetting.Requirement required : MirrorSetting.requirements(changed)) {
-            requireKnown(
-                    key.mirror(),
-                    required.subject(),
-                    DaemonSupport.nodesWithout(view, required.since().capability(), next.atMs()));
-        }
         long before = present.map(stored -> bytesOnceStarted(key, stored)).orElse(0L);
         long after = bytesOnceStarted(key, next);
         if (after > MAX_BYTES && after > before) {
@@ -67,17 +59,6 @@ public final class DefinitionLimits {
         // The removal of an oversized value is the remedy for an exceeded quota.
         if (after > before / 2) {
             StateQuota.of(view, key.mirror(), next.atMs()).require();
-        }
-    }
-
-    private static void requireKnown(String mirror, String setting, List<Integer> olderNodes) {
-        if (!olderNodes.isEmpty()) {
-            throw CliError.BAD_SETTINGS.withRemedy(
-                    "upgrade these daemons, then retry",
-                    mirror,
-                    " " + setting + " is unknown to the daemons on these nodes, which would stop replicating: "
-                            + Texts.some(
-                                    olderNodes.stream().map(String::valueOf).toList()));
         }
     }
 

@@ -141,12 +141,6 @@ public record DesiredStatePlan(
         return offsetGap(facts, topic) != topic.desired().offsetGap() && !OffsetGapPlan.isOpen(facts, topic);
     }
 
-    /** Returns the offset gap of a stop or failover, 0 for none. */
-    public long pendingGap(StateView view) {
-        MirrorSnapshot facts = MirrorSnapshot.of(view, mirror);
-        return gap.pending(facts, matching(facts, patterns));
-    }
-
     /** Adds the changes that concern the whole mirror, and the record of the operation. */
     private Plan completed(StateView view, MirrorSnapshot facts, boolean noTopics, Plan ofTopics, Stamp stamp) {
         List<String> steps = new ArrayList<>(ofTopics.steps());

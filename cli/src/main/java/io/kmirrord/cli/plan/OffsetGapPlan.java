@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.plan;
 
-import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.settings.Capability;
-import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.Collection;
 import java.util.List;
@@ -64,22 +61,6 @@ public record OffsetGapPlan(Optional<Long> flag) {
                 && states.stream()
                         .allMatch(state ->
                                 state.state() == StateName.STOPPED && state.id().generation() == topic.generation());
-    }
-
-    /**
-     * Rejects a gap while a daemon runs that would open its partitions without it.
-     *
-     * @throws io.kmirrord.cli.io.CliException NO_OFFSET_GAP
-     */
-    public static void requireSupport(String mirror, long size, Heartbeats heartbeats) {
-        List<String> older = heartbeats.byNode().entrySet().stream()
-                .filter(node -> heartbeats.problem(node.getKey()).isEmpty()
-                        && !DaemonSupport.has(node.getValue(), Capability.OFFSET_GAP))
-                .map(node -> node.getKey().toString())
-                .toList();
-        if (size > 0 && !older.isEmpty()) {
-            throw CliError.NO_OFFSET_GAP.with(mirror, Long.toString(size), Texts.some(older));
-        }
     }
 
     /** Returns the option for a printed command, with a leading space; empty without the flag. */

@@ -6,11 +6,9 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.view.Coordinated;
-import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.ReadinessSummary;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.util.ArrayList;
@@ -116,7 +114,6 @@ public record ReadinessReport(
         List<RecordValue.Heartbeat> daemons = heartbeats.byNode().entrySet().stream()
                 .filter(node -> heartbeats.problem(node.getKey()).isEmpty())
                 .map(Map.Entry::getValue)
-                .filter(heartbeat -> DaemonSupport.has(heartbeat, Capability.READINESS))
                 .toList();
         ReadinessSummary summary = daemons.stream()
                 .flatMap(heartbeat -> Stream.ofNullable(heartbeat.coordinated().get(mirror)))

@@ -35,6 +35,7 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
     private Consumer<StateView> beforeRead = current -> {};
     private Set<Integer> unreadable = Set.of();
     private Health health = Health.HEALTHY;
+    private boolean confirmsWrites = true;
 
     /** Adds records that exist before the command runs, without triggering the reaction. */
     public void seed(StateRecord... records) {
@@ -52,6 +53,11 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
         Function<StateRecord, List<StateRecord>> first = reaction;
         reaction = record -> Stream.concat(first.apply(record).stream(), more.apply(record).stream())
                 .toList();
+    }
+
+    /** From now on only the reaction responds to write checks. Until then, the leaders confirm every partition. */
+    void leaveWriteChecksToReaction() {
+        confirmsWrites = false;
     }
 
     /** From now on no write of such a record is acknowledged. */
@@ -94,7 +100,9 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
         for (var record : records) {
             written.add(record);
             apply(record);
-            reaction.apply(record).forEach(this::apply);
+            List<StateRecord> responses = reaction.apply(record);
+            (responses.isEmpty() && confirmsWrites ? Leaders.response(record, check -> Map.of()) : responses)
+                    .forEach(this::apply);
         }
         return CompletableFuture.completedFuture(null);
     }

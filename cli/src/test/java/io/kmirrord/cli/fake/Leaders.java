@@ -2,16 +2,13 @@
 package io.kmirrord.cli.fake;
 
 import io.kmirrord.statemachine.PartitionId;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.ClosedPartitions;
-import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.DaemonRequest.WriteCheck;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateRecord;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -28,22 +25,18 @@ public final class Leaders {
     /** Responds to each check with the closed partitions. Adds to the cluster's reaction. */
     public static void respond(
             FakeCluster cluster, Function<WriteCheck, Map<PartitionId, ClosedPartitions.Cause>> closed) {
-        List<String> requests = new ArrayList<>(DaemonRequest.CoordinatorRequest.types());
-        requests.add(Capability.WRITE_CHECK.listed());
-        requests.add(Capability.OFFSET_GAP.listed());
-        requests.add(Capability.UNMARKED_STOPS.listed());
         for (int node : List.of(1, 2)) {
             cluster.state.seed(new StateRecord(
                     new RecordKey.Heartbeat(node),
                     new RecordValue.Heartbeat(
                             3,
                             "host-" + node,
-                            "0.4.0",
+                            "0.7.0",
                             true,
                             FakeCluster.NOW_MS - 2_000,
                             "",
                             null,
-                            requests,
+                            List.of(),
                             Map.of("west", Samples.coordinated(2_000)),
                             List.of(),
                             List.of(),
@@ -52,16 +45,21 @@ public final class Leaders {
                             BridgeCondition.NONE,
                             -1)));
         }
-        cluster.state.also(record ->
-                record.key() instanceof RecordKey.Request key && record.value() instanceof WriteCheck check
-                        ? List.of(new StateRecord(
-                                new RecordKey.RequestOutcome(key.mirror(), key.requestId()),
-                                new RecordValue.Outcome(
-                                        true,
-                                        "checked",
-                                        check.nodeId(),
-                                        FakeCluster.NOW_MS,
-                                        new ClosedPartitions(closed.apply(check)).details())))
-                        : List.of());
+        cluster.state.leaveWriteChecksToReaction();
+        cluster.state.also(record -> response(record, closed));
+    }
+
+    static List<StateRecord> response(
+            StateRecord record, Function<WriteCheck, Map<PartitionId, ClosedPartitions.Cause>> closed) {
+        return record.key() instanceof RecordKey.Request key && record.value() instanceof WriteCheck check
+                ? List.of(new StateRecord(
+                        new RecordKey.RequestOutcome(key.mirror(), key.requestId()),
+                        new RecordValue.Outcome(
+                                true,
+                                "checked",
+                                check.nodeId(),
+                                FakeCluster.NOW_MS,
+                                new ClosedPartitions(closed.apply(check)).details())))
+                : List.of();
     }
 }

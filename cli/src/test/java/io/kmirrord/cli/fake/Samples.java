@@ -200,7 +200,7 @@ public final class Samples {
                 new RecordValue.Heartbeat(
                         1,
                         "host-" + node,
-                        node == 1 ? "0.2.0+0123456789ab" : "0.1.0",
+                        node == 1 ? "0.8.0+0123456789ab" : "0.7.0",
                         true,
                         FakeCluster.NOW_MS - ageMs,
                         "",

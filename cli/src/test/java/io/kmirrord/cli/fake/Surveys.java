@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 public final class Surveys {
     private Surveys() {}
 
-    /** Makes the daemon of node 1 the coordinator of every mirror, and lets it announce all requests. */
+    /** Makes the daemon of node 1 the coordinator of every mirror. */
     public static void coordinate(FakeCluster cluster) {
         IntStream.range(0, StatePartitions.COUNT).forEach(partition -> cluster.state.lead(partition, 1));
         cluster.state.seed(new StateRecord(
@@ -31,12 +31,12 @@ public final class Surveys {
                 new RecordValue.Heartbeat(
                         2,
                         "host-1",
-                        "0.2.0+0123456789ab",
+                        "0.8.0+0123456789ab",
                         true,
                         FakeCluster.NOW_MS - 2_000,
                         "",
                         null,
-                        DaemonRequest.CoordinatorRequest.types(),
+                        List.of(),
                         Map.of("west", Samples.coordinated(2_000)),
                         List.of(),
                         List.of(),

@@ -186,7 +186,7 @@ final class TeamReasonsTest extends ApiFixture {
                 new RecordValue.Heartbeat(
                         3,
                         "host-1",
-                        "0.4.0",
+                        "0.7.0",
                         true,
                         nowMs,
                         "",

@@ -24,7 +24,7 @@ final class AddressCheckTest {
         cluster.state.seed(new StateRecord(
                 new RecordKey.Heartbeat(node),
                 StateValues.heartbeat(
-                        2, "host", "0.2.0", true, FakeCluster.NOW_MS - ageMs, "", List.of(allowed), List.of())));
+                        2, "host", "0.7.0", true, FakeCluster.NOW_MS - ageMs, "", List.of(allowed), List.of())));
     }
 
     private void rejected(String... arguments) {

@@ -99,10 +99,4 @@ final class ConfirmedStopTest {
         assertThat(run(ExitCode.PARTIAL, "failover west --topics users")).contains("1199 of 1200 partitions done");
         assertThat(VerbFixture.written(cluster, WriteCheck.class)).hasSize(3);
     }
-
-    @Test
-    void olderDaemonsGetNoCheckAndAreNamed() {
-        assertThat(run(ExitCode.OK, "failover west")).contains("nodes [1, 2] are too old to confirm");
-        assertThat(VerbFixture.written(cluster, WriteCheck.class)).isEmpty();
-    }
 }

@@ -112,10 +112,10 @@ final class ConsistentFailoverTest {
                 .toList();
     }
 
-    private void heartbeat(long beat, long ageMs, List<String> requests) {
+    private void heartbeat(long beat, long ageMs) {
         cluster.state.seed(new StateRecord(
                 new RecordKey.Heartbeat(1),
-                StateValues.heartbeat(beat, "host-1", "0.2.0", true, FakeCluster.NOW_MS - ageMs, "", null, requests)));
+                StateValues.heartbeat(beat, "host-1", "0.7.0", true, FakeCluster.NOW_MS - ageMs, "", null, List.of())));
     }
 
     private void seed(List<StateRecord> records) {
@@ -295,29 +295,13 @@ final class ConsistentFailoverTest {
         assertThat(cluster.run("stop", "west", "--consistent").exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(cluster.run("plan", "promote", "west", "--consistent").exitCode())
                 .isEqualTo(ExitCode.USAGE);
-        heartbeat(3, 0, List.of());
-        refused(cluster, failover("--timeout", "10ms"), CliError.NO_RECOVERY_POINT, "too old");
         seed(stopped("users", null, StateName.STOPPED));
         refused(cluster, failover("--topics", "users"), CliError.NO_RECOVERY_POINT, "none of the selected topics");
     }
 
     @Test
-    void aCoordinatorThatHasJustStartedIsNotMistakenForAnOldOne() {
-        heartbeat(3, 0, List.of());
-        AtomicInteger reads = new AtomicInteger();
-        cluster.state.beforeRead(view -> {
-            if (reads.incrementAndGet() == 7) {
-                heartbeat(4, 0, DaemonRequest.CoordinatorRequest.types());
-            }
-        });
-        respond(FOUND, both(CLOSED.opened(), StateName.STOPPED));
-        Run run = failover("--yes");
-        assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
-    }
-
-    @Test
     void theRequestWaitsForACoordinatorThatIsDown() {
-        heartbeat(3, 60_000, List.of());
+        heartbeat(3, 60_000);
         assertError(failover("--timeout", "10ms"), CliError.NO_PREVIEW, ExitCode.TIMEOUT, "nothing was changed");
         assertThat(cluster.state.view().openRequests("west", 0)).isEmpty();
         assertError(
@@ -432,7 +416,7 @@ final class ConsistentFailoverTest {
                         new RecordValue.Heartbeat(
                                 3,
                                 "host-1",
-                                "0.2.0",
+                                "0.7.0",
                                 true,
                                 FakeCluster.NOW_MS,
                                 "",

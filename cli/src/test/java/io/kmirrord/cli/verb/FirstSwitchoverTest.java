@@ -128,7 +128,7 @@ final class FirstSwitchoverTest {
     }
 
     @Test
-    void transactionalIdsAreUnknownIfAnOlderCoordinatorDoesNotListThem() {
+    void transactionalIdsAreUnknownIfTheCoordinatorDoesNotListThem() {
         assertThat(run(ExitCode.OK, "plan switchover west")).contains("transactional ids to restart: unknown");
     }
 

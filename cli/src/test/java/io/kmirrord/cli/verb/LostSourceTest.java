@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.Coordinated;
-import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Rehearsal;
@@ -31,12 +30,12 @@ final class LostSourceTest {
                 new RecordValue.Heartbeat(
                         3,
                         "host-1",
-                        "0.6.0",
+                        "0.7.0",
                         true,
                         FakeCluster.NOW_MS,
                         "",
                         null,
-                        DaemonRequest.CoordinatorRequest.types(),
+                        List.of(),
                         Map.of("west", coordinated),
                         List.of(),
                         List.of(),

@@ -104,15 +104,6 @@ final class OffsetGapTest {
     }
 
     @Test
-    void anOlderDaemonPreventsOnlyTheGap() {
-        assertThat(run(ExitCode.REFUSED, "failover", "--yes")).contains("KM2060", "--offset-gap 0");
-        assertThat(run(ExitCode.REFUSED, "failover", "--yes --consistent")).contains("KM2060");
-        assertThat(VerbFixture.written(cluster, RecordValue.MirrorTopic.class)).isEmpty();
-        VerbFixture.obey(cluster, StateName.STOPPED);
-        run(ExitCode.OK, "failover", "--yes --offset-gap 0");
-    }
-
-    @Test
     void aPartitionThatOpenedWithoutTheGapIsNotASuccess() {
         stopsWith(LMO, 0);
         assertThat(run(ExitCode.PARTIAL, "failover", "--yes")).contains("offset gap of 0 instead of 5000");

@@ -47,7 +47,7 @@ final class PlanReadinessTest {
                 new RecordValue.Heartbeat(
                         3,
                         "host-1",
-                        "0.6.0",
+                        "0.7.0",
                         true,
                         FakeCluster.NOW_MS - 2_000,
                         "",

@@ -19,7 +19,6 @@ import io.kmirrord.statemachine.view.FencedTopic;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
-import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.testkit.mirror.StateValues;
@@ -129,12 +128,6 @@ final class PromoteCommandTest {
         Run run = cluster.run("promote", "west", "--timeout", "50ms");
         assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
         assertThat(run.out()).contains("left behind: unknown");
-    }
-
-    @Test
-    void anOlderCoordinatorGetsNoRequest() {
-        cluster.state.lead(StatePartitions.of("west"), 2);
-        refused(cluster, cluster.run("promote", "west"), CliError.LAGGING, "node 2", "version 0.1.0", "upgrade");
     }
 
     @Test

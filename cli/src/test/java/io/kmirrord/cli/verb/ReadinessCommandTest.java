@@ -17,7 +17,6 @@ import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.codec.ReadinessCodec;
 import io.kmirrord.statemachine.decision.FailureCode;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.view.BridgeCondition;
@@ -31,14 +30,12 @@ import io.kmirrord.statemachine.view.SourceProblem;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.testkit.junit.Golden;
-import io.kmirrord.testkit.mirror.StateValues;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -53,8 +50,6 @@ final class ReadinessCommandTest {
     private final Map<String, String> damagedDetails = new HashMap<>();
     private final Map<String, String> problems = new HashMap<>();
     private final List<Rehearsal.Fault> faults = new ArrayList<>();
-    private final List<String> capabilities =
-            new ArrayList<>(List.of(Capability.REHEARSAL.listed(), Capability.OFFSET_GAP.listed(), "ReadinessRequest"));
     private boolean rehearses = true;
     private long beat = 2;
 
@@ -94,12 +89,12 @@ final class ReadinessCommandTest {
                     new RecordValue.Heartbeat(
                             ++beat,
                             "host-" + node,
-                            "0.6.0",
+                            "0.7.0",
                             true,
                             FakeCluster.NOW_MS - 2_000,
                             "",
                             null,
-                            capabilities,
+                            List.of(),
                             Map.of("west", Samples.coordinated(2_000)),
                             List.of(),
                             List.of(),
@@ -217,16 +212,13 @@ final class ReadinessCommandTest {
 
     @Test
     void theReminderOfAStartFollowsTheCoordinatorsLastReport() {
-        List<String> current = DaemonRequest.CoordinatorRequest.types();
-        assertThat(afterStart(current, ReadinessSummary.NONE)).startsWith("To see whether");
-        assertThat(afterStart(current, new ReadinessSummary(true, List.of("acls", "drill"), List.of())))
+        assertThat(afterStart(ReadinessSummary.NONE)).startsWith("To see whether");
+        assertThat(afterStart(new ReadinessSummary(true, List.of("acls", "drill"), List.of())))
                 .isEqualTo("Not ready for a disaster (acls and more); run `mirrorctl check west`.");
-        assertThat(afterStart(current, new ReadinessSummary(true, List.of(), List.of())))
-                .isEmpty();
-        assertThat(afterStart(List.of(), ReadinessSummary.NONE)).isEmpty();
+        assertThat(afterStart(new ReadinessSummary(true, List.of(), List.of()))).isEmpty();
     }
 
-    private static String afterStart(List<String> requests, ReadinessSummary summary) {
+    private static String afterStart(ReadinessSummary summary) {
         RecordValue.Heartbeat heartbeat = new RecordValue.Heartbeat(
                 1,
                 "h",
@@ -235,7 +227,7 @@ final class ReadinessCommandTest {
                 0,
                 "",
                 null,
-                requests,
+                List.of(),
                 Map.of("west", new Coordinated(0, Map.of(), -1, summary)),
                 List.of(),
                 List.of(),
@@ -248,27 +240,8 @@ final class ReadinessCommandTest {
     }
 
     @Test
-    void itemsAreDismissedOnceEveryDaemonKnowsTheSetting() {
+    void itemsAreDismissedByTheirWords() {
         items.put(Precaution.DRILL, ReadinessItem.of(Risk.NO_DRILL));
-        assertThat(cluster.run("config", "west", "--set", "check.dismissed=drill")
-                        .err())
-                .contains("would stop replicating: 2");
-        cluster.state.seed(new StateRecord(
-                new RecordKey.Heartbeat(2),
-                StateValues.heartbeat(
-                        2,
-                        "h",
-                        "0.4.0",
-                        false,
-                        FakeCluster.NOW_MS,
-                        "its bridge is not linked",
-                        null,
-                        List.of("SyncRequest"))));
-        assertThat(cluster.run("config", "west", "--set", "check.dismissed=drill")
-                        .err())
-                .contains("would stop replicating: 2");
-        cluster.brokers = Set.of(1);
-        cluster.state.seed(new StateRecord(new RecordKey.Heartbeat(2), null));
         assertThat(cluster.run("config", "west", "--set", "check.dismissed=dril")
                         .err())
                 .contains("'dril'; accepted: one or more of health,");
@@ -286,11 +259,6 @@ final class ReadinessCommandTest {
                 Precaution.ACLS,
                 ReadinessItem.of(Risk.NONE).withIntended(List.of("ALLOW WRITE on topic orders for User:a")));
         String setting = "check.dismissed=drill,broker-settings:num.partitions";
-        rehearsed("earlier");
-        assertThat(cluster.run("config", "west", "--set", setting).err())
-                .contains("broker-settings:KEY in check.dismissed is unknown to the daemons");
-
-        capabilities.add(Capability.BROKER_SETTINGS_ITEM.listed());
         rehearsed("earlier");
         assertThat(cluster.run("config", "west", "--set", "check.dismissed=num.partitions")
                         .err())
@@ -318,10 +286,7 @@ final class ReadinessCommandTest {
     }
 
     @Test
-    void anOlderOrAbsentCoordinatorIsNamed() {
-        cluster.state.seed(new StateRecord(
-                new RecordKey.Heartbeat(1), new RecordValue.Heartbeat(3, "h", "0.4.0", true, FakeCluster.NOW_MS, "")));
-        assertThat(cluster.run("check", "west").out()).contains(Risk.OLDER_COORDINATOR.text());
+    void anAbsentCoordinatorIsNamed() {
         cluster.state.seed(new StateRecord(new RecordKey.Heartbeat(1), null));
         assertThat(cluster.run("check", "west").out()).contains(Risk.NO_COORDINATOR.text());
     }
@@ -376,14 +341,8 @@ final class ReadinessCommandTest {
     }
 
     @Test
-    void onlyADaemonWithoutTheCapabilityIsCalledOlder() {
+    void aRehearsalOfAnotherRequestDoesNotCount() {
         rehearses = false;
         assertThat(cluster.run("check", "west", "--timeout", "1s").out()).contains(Risk.NOT_REHEARSED.text());
-        capabilities.remove(Capability.REHEARSAL.listed());
-        assertThat(check(ExitCode.OK, ExitCode.PARTIAL)).contains(Risk.OLDER_DAEMONS.text());
-        assertThat(cluster.run("describe", "west").out()).contains("is healthy");
-        assertThat(cluster.run("config", "west", "--set", "check.dismissed=topics")
-                        .err())
-                .contains("the item topics", "would stop replicating");
     }
 }

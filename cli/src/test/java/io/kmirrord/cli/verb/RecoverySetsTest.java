@@ -140,7 +140,7 @@ final class RecoverySetsTest {
         cluster.state.seed(new StateRecord(
                 new RecordKey.Heartbeat(1),
                 StateValues.heartbeat(
-                        3, "host-1", "0.2.0", true, FakeCluster.NOW_MS, "", null, List.of("ConsistentFailover"))));
+                        3, "host-1", "0.7.0", true, FakeCluster.NOW_MS, "", null, List.of("ConsistentFailover"))));
         refused(
                 cluster,
                 run("failover west --consistent --exclude orders --yes --timeout 10ms"),

@@ -35,7 +35,7 @@ final class UnfinishedSwitchoverTest {
                 new RecordValue.Heartbeat(
                         9,
                         "host",
-                        "0.2.0",
+                        "0.7.0",
                         true,
                         FakeCluster.NOW_MS - ageMs,
                         "",
@@ -130,7 +130,7 @@ final class UnfinishedSwitchoverTest {
                     new RecordValue.Heartbeat(
                             9,
                             "host",
-                            "0.2.0",
+                            "0.7.0",
                             true,
                             FakeCluster.NOW_MS - ageMs,
                             "",

@@ -9,7 +9,6 @@ import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -89,7 +88,7 @@ final class VerbFixture {
                 .toList();
     }
 
-    /** Gives each daemon the heartbeat of 0.6.0, with the given salvage space in bytes. */
+    /** Lets each daemon report the given salvage space in bytes. */
     static void upgradeDaemons(FakeCluster cluster, long salvageRoom) {
         List.of(1, 2)
                 .forEach(node -> cluster.state.seed(new StateRecord(
@@ -97,12 +96,12 @@ final class VerbFixture {
                         new RecordValue.Heartbeat(
                                 9,
                                 "host-" + node,
-                                "0.6.0",
+                                "0.7.0",
                                 true,
                                 FakeCluster.NOW_MS,
                                 "",
                                 null,
-                                List.of(Capability.REHEARSAL.listed()),
+                                List.of(),
                                 Map.of(),
                                 List.of(),
                                 List.of(),

@@ -5,7 +5,6 @@ import io.kmirrord.bridge.wire.JournalTopics;
 import io.kmirrord.daemon.consistent.journal.CleanerLimits;
 import io.kmirrord.daemon.consistent.journal.Decision;
 import io.kmirrord.daemon.consistent.journal.Journal;
-import io.kmirrord.daemon.consistent.journal.LogScanner;
 import io.kmirrord.daemon.consistent.journal.Scope;
 import io.kmirrord.daemon.consistent.plan.Links;
 import io.kmirrord.daemon.consistent.plan.NoRecoveryPoint;
@@ -15,20 +14,16 @@ import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.DestinationClient;
 import io.kmirrord.statemachine.codec.RecordSize;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.OrderSetting;
 import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoveryProblem;
 import io.kmirrord.statemachine.view.RecoverySets;
-import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import io.kmirrord.statetopic.BadPatternException;
 import io.kmirrord.statetopic.TopicOrder;
-import io.kmirrord.statetopic.kafka.Answers;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -39,7 +34,6 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.Node;
 
 /** Makes, stores and finds the decisions of a mirror. Blocks, and fails with {@link NoAnswerException} if the destination fails. */
 record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLimits limits) {
@@ -104,7 +98,6 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
      * @param explain adds to the reason of a set
      */
     Preview preview(Scope scope, Survey survey, UnaryOperator<String> explain) throws NoRecoveryPoint {
-        checkNodes();
         if (survey.points().isEmpty()) {
             return new Preview(survey.sets((point, set) -> Optional.empty(), explain), Optional.empty());
         }
@@ -168,26 +161,6 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
 
     Failover failover(Decision decision) {
         return new Failover(calls.state(), GroupReset.of(calls, clients.admin()), decision);
-    }
-
-    /** An older daemon would stop its partitions without the rewind, and an older bridge ignores cleaner limits. */
-    private void checkNodes() {
-        Set<Integer> brokers =
-                LogScanner.response(
-                                Journal.DESTINATION,
-                                Answers.future(clients.admin().describeCluster().nodes()))
-                        .stream()
-                        .map(Node::id)
-                        .collect(Collectors.toSet());
-        calls.state().read(StateView::heartbeats).forEach((node, heartbeat) -> {
-            if (brokers.contains(node)
-                    && heartbeat.bridgeLinked()
-                    && !DaemonSupport.has(heartbeat, Capability.CONSISTENT_FAILOVER)) {
-                // Not final: a daemon that has just started has not queried its bridge yet.
-                throw new NoAnswerException("the daemon or the storage bridge on node " + node
-                        + " does not support a consistent failover; upgrade both");
-            }
-        });
     }
 
     /**

@@ -174,25 +174,6 @@ public final class ControllerCalls {
         return calls.send(new Request.ReleaseCleaner(ref, topicId), Response.Written.class);
     }
 
-    /**
-     * Returns whether the local bridge enforces cleaner limits, commits transactions at a stop and closes journal topics. False for
-     * a bridge of an earlier release, and for one whose hooks are not all woven. Fails if the bridge does not respond. The result
-     * holds until the broker restarts.
-     */
-    public CompletableFuture<Boolean> supportsConsistentFailover() {
-        return calls.send(new Request.DescribeCleanerLimits(List.of()), Response.CleanerLimits.class)
-                .thenApply(limits -> true)
-                .exceptionally(failure -> {
-                    Throwable problem = Problems.unwrap(failure);
-                    if (problem instanceof BridgeException refusal
-                            && (refusal.code() == ErrorCode.UNSUPPORTED_VERSION
-                                    || refusal.code() == ErrorCode.UNSUPPORTED_BROKER)) {
-                        return false;
-                    }
-                    throw new CompletionException(problem);
-                });
-    }
-
     /** Returns the problems of the storage bridges of controllers, by node id; healthy bridges are omitted. Never fails. */
     public CompletableFuture<Map<Integer, String>> check(Collection<Integer> controllers) {
         return calls.send(new Request.CheckControllers(List.copyOf(controllers)), Response.ControllersChecked.class)

@@ -81,7 +81,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         added = new AddedPartitions(parts);
         sources = new MirrorSources(parts, this::viewed, this::reconcile);
         BridgeEffects local = new BridgeEffects(parts.bridge());
-        marks = new MarkPolicy(parts.nowMs());
+        marks = new MarkPolicy();
         Effects effects = new Effects(
                 local,
                 new MarkEffects(parts.bridge(), marks, MarkEffects.PATIENCE),
@@ -142,7 +142,6 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         for (String name : touched) {
             news.put(name, view.mirror(name).map(definition -> MirrorInfo.of(view, name, definition)));
         }
-        marks.daemons(view, records);
         news.forEach((name, info) -> marks.configure(name, info.map(MirrorInfo::settings)));
         if (!news.isEmpty()) {
             parts.node().post(() -> mirrors(news));

@@ -2,8 +2,6 @@
 package io.kmirrord.daemon.partition;
 
 import io.kmirrord.bridge.client.BridgeClient;
-import io.kmirrord.bridge.wire.BridgeException;
-import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.statemachine.Effect;
@@ -99,10 +97,6 @@ final class MarkEffects {
         if (!policy.selects(partition, log.stateLog()) || log.logEndOffset() != lmo || log.logStartOffset() >= lmo) {
             return CompletableFuture.completedFuture(Decision.WRITE);
         }
-        if (policy.hasOlderDaemon()) {
-            return CompletableFuture.completedFuture(
-                    fallBack(partition, "a daemon is older than 0.4.0", "`mirrorctl describe` lists the versions"));
-        }
         if (!log.replicated()) {
             return CompletableFuture.completedFuture(Decision.RETRY);
         }
@@ -113,24 +107,18 @@ final class MarkEffects {
                         : Decision.OMIT);
     }
 
-    /** A mark is permanent, so a failure is retried first. An older bridge rejects the request as invalid. */
+    /** A mark is permanent, so a failure is retried first. */
     private Decision failed(MirrorPartition partition, Throwable problem, boolean last) {
-        boolean invalid = problem instanceof BridgeException rejected && rejected.code() == ErrorCode.INVALID_REQUEST;
-        return invalid || last
-                ? fallBack(
-                        partition,
-                        "the storage bridge is older than 0.4.0 or cannot describe the log",
-                        Problems.text(problem))
-                : Decision.RETRY;
-    }
-
-    private Decision fallBack(MirrorPartition partition, String cause, String detail) {
+        if (!last) {
+            return Decision.RETRY;
+        }
+        String cause = "the storage bridge cannot describe the log";
         String text =
                 "{}: the stop writes the mark even to a state log, because {} ({}); see docs/applications/applications.md";
         if (causes.shouldWarn(cause, System.nanoTime())) {
-            LOG.warn(text, partition, cause, detail);
+            LOG.warn(text, partition, cause, Problems.text(problem));
         } else {
-            LOG.info(text, partition, cause, detail);
+            LOG.info(text, partition, cause, Problems.text(problem));
         }
         return Decision.WRITE;
     }

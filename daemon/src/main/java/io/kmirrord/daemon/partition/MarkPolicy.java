@@ -1,56 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.partition;
 
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.MarkSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
-import io.kmirrord.statemachine.view.DaemonSupport;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.BadPatternException;
 import io.kmirrord.statetopic.TopicPatterns;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The topics whose stops are to omit the mark, and whether all daemons support that. Thread-safe. */
+/** The topics whose stops are to omit the mark. Thread-safe. */
 final class MarkPolicy {
     private static final Logger LOG = LoggerFactory.getLogger(MarkPolicy.class);
 
     private record Selection(boolean stateLogs, TopicPatterns topics, TopicNames names) {}
 
     private final Map<String, Selection> byMirror = new ConcurrentHashMap<>();
-    private final LongSupplier nowMs;
-    private volatile long olderDaemonUntilMs = Long.MAX_VALUE;
-
-    MarkPolicy(LongSupplier nowMs) {
-        this.nowMs = nowMs;
-    }
-
-    /** Reads the heartbeats, on the view's thread. That scans the view, so it is skipped unless the new records can change the result. */
-    void daemons(StateView view, List<StateRecord> records) {
-        if (!records.isEmpty()
-                && records.stream()
-                        .noneMatch(record -> record.value() instanceof RecordValue.Heartbeat heartbeat
-                                && (isOlder(heartbeat) || hasOlderDaemon()))) {
-            return;
-        }
-        olderDaemonUntilMs = view.heartbeats().values().stream()
-                .filter(MarkPolicy::isOlder)
-                .mapToLong(DaemonSupport::goneAtMs)
-                .max()
-                .orElse(Long.MIN_VALUE);
-    }
-
-    private static boolean isOlder(RecordValue.Heartbeat heartbeat) {
-        return !DaemonSupport.has(heartbeat, Capability.UNMARKED_STOPS);
-    }
 
     /** Applies a mirror's settings; empty if the mirror is deleted or its settings are unusable, so that its stops write the mark. */
     void configure(String mirror, Optional<MirrorSettings> settings) {
@@ -85,10 +53,5 @@ final class MarkPolicy {
                                 .source(partition.topic())
                                 .filter(selection.topics()::matches)
                                 .isPresent());
-    }
-
-    /** An older daemon that finds a partition open would record a mark at LMO without checking the log. */
-    boolean hasOlderDaemon() {
-        return nowMs.getAsLong() < olderDaemonUntilMs;
     }
 }

@@ -31,7 +31,7 @@ public final class Blockers {
         return new Failure(
                 FailureCode.TIERED_STORAGE,
                 "topic '" + topic
-                        + "' has remote.storage.enable=true on the destination: some daemon or storage bridge is"
+                        + "' has remote.storage.enable=true on the destination: some storage bridge is"
                         + " too old for tiered storage; upgrade all nodes");
     }
 

@@ -2,13 +2,12 @@
 package io.kmirrord.daemon.sync;
 
 import io.kmirrord.bridge.wire.Response;
-import io.kmirrord.statemachine.settings.Capability;
-import io.kmirrord.statemachine.view.DaemonSupport;
+import io.kmirrord.statemachine.view.Releases;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.List;
 import java.util.Map;
 
-/** Finds the nodes whose daemon or storage bridge is too old for tiered mirror topics, or for the tiered storage of its broker. Pure. */
+/** Finds the nodes whose storage bridge does not support the tiered storage of its broker. Pure. */
 public final class TieredSupport {
 
     private TieredSupport() {}
@@ -16,12 +15,8 @@ public final class TieredSupport {
     /** Returns their ids, in order. */
     public static List<Integer> missing(StateView view, long nowMs) {
         return view.heartbeats().entrySet().stream()
-                .filter(node -> nowMs < DaemonSupport.goneAtMs(node.getValue())
-                        && (!DaemonSupport.has(node.getValue(), Capability.TIERED_STORAGE)
-                                || node.getValue()
-                                        .bridge()
-                                        .unavailable()
-                                        .contains(Response.BridgeState.TIERED_STORAGE)))
+                .filter(node -> Releases.isRecent(node.getValue(), nowMs)
+                        && node.getValue().bridge().unavailable().contains(Response.BridgeState.TIERED_STORAGE))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
@@ -33,6 +28,6 @@ public final class TieredSupport {
     }
 
     public static String cause(List<Integer> missing) {
-        return "the daemon or storage bridge of nodes " + missing + " is too old for tiered storage";
+        return "the storage bridge of nodes " + missing + " is too old for tiered storage";
     }
 }

@@ -134,21 +134,6 @@ final class ControllerCallsTest {
     }
 
     @Test
-    void consistentFailoverNeedsALinkedBridgeOfThisRelease() {
-        bridge.rule(request -> new Response.CleanerLimits(List.of()));
-        assertThat(calls.supportsConsistentFailover()).succeedsWithin(LONG).isEqualTo(true);
-
-        bridge.rule(request -> new BridgeException(ErrorCode.INVALID_REQUEST, 27, "message type is unknown"));
-        assertThat(calls.supportsConsistentFailover()).succeedsWithin(LONG).isEqualTo(false);
-
-        bridge.rule(request -> new BridgeException(ErrorCode.UNSUPPORTED_BROKER, "a hook is not woven"));
-        assertThat(calls.supportsConsistentFailover()).succeedsWithin(LONG).isEqualTo(false);
-
-        bridge.rule(request -> new BridgeException(ErrorCode.MALFORMED, "unreadable"));
-        assertThat(calls.supportsConsistentFailover()).failsWithin(LONG);
-    }
-
-    @Test
     void aReservationSucceedsIfHigherProducerIdsAreAlreadyReserved() {
         bridge.rule(request -> new BridgeException(ErrorCode.NOT_MONOTONIC, 9_000, "below the present"));
         assertThat(calls.reserveProducerIds(5_000)).succeedsWithin(LONG).isEqualTo(9_000L);

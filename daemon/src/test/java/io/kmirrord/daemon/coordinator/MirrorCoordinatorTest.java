@@ -196,6 +196,7 @@ final class MirrorCoordinatorTest {
 
     @Test
     void aTieredTopicIsRejectedWhileANodeIsTooOldForIt() {
+        topic.put(new RecordKey.Heartbeat(1), States.withoutTieredStorage(clock.get()));
         destination.topic("a", A, 2);
         configs.set("a", "remote.storage.enable", "true");
         lead();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator;
 
+import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.daemon.fake.RecordedStates;
@@ -8,8 +9,10 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.testkit.mirror.StateValues;
 import java.util.HashMap;
@@ -74,6 +77,26 @@ public final class States {
 
     public void beat(int node, long beat, boolean linked) {
         topic.put(new RecordKey.Heartbeat(node), new RecordValue.Heartbeat(beat, "host", "1.0", linked, 0, ""));
+    }
+
+    /** Returns the heartbeat of a node whose storage bridge does not support its broker's tiered storage. */
+    public static RecordValue.Heartbeat withoutTieredStorage(long atMs) {
+        return new RecordValue.Heartbeat(
+                9_999,
+                "host",
+                "1.0",
+                true,
+                atMs,
+                "",
+                null,
+                List.of(),
+                Map.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Rehearsal.NONE,
+                new BridgeCondition("1.0", List.of(), List.of(Response.BridgeState.TIERED_STORAGE), Map.of()),
+                -1);
     }
 
     public MirrorFacts facts(String mirror) {

@@ -30,9 +30,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class MarkEffectsTest {
-    private static final long LMO = 60;
-    private static final long OMITTED = LMO - 1;
-    private static final long NOW_MS = 100_000_000;
     private static final int ATTRIBUTES = 21;
     private static final int PRODUCER_ID = 43;
     private static final EffectId ID = new EffectId(1, 1 << 20, 7);
@@ -43,7 +40,7 @@ final class MarkEffectsTest {
     private static final Response ORDINARY = new Response.StopFacts(0, LMO, false, true, false, Response.Marks.NONE);
 
     private final FakeBridge bridge = new FakeBridge();
-    private final MarkPolicy policy = new MarkPolicy(() -> NOW_MS);
+    private final MarkPolicy policy = new MarkPolicy();
     private final Deque<Object> responses = new ArrayDeque<>();
     private final ByteBuffer lastBatch =
             ByteBuffer.wrap(FakeBatch.of(LMO - 1, 1, 5).bytes());
@@ -52,7 +49,6 @@ final class MarkEffectsTest {
     @BeforeEach
     void defaults() {
         configure(Map.of());
-        policy.daemons(new StateView(), List.of());
         bridge.rule(request -> request instanceof Request.DescribeStop
                 ? responses.remove()
                 : request instanceof Request.Read ? new Response.Records(LMO, LMO, lastBatch) : null);
@@ -99,24 +95,6 @@ final class MarkEffectsTest {
                 .isEqualTo(LMO);
         lastBatch.putShort(ATTRIBUTES, (short) 0x30).putLong(PRODUCER_ID, 7);
         assertThat(put(STATE_LOG)).isEqualTo(LMO);
-    }
-
-    @Test
-    void anOlderBridgeWritesTheMark() {
-        assertThat(put(new BridgeException(ErrorCode.INVALID_REQUEST, 32, "unknown")))
-                .isEqualTo(LMO);
-    }
-
-    @Test
-    void anOlderDaemonRequiresTheMarkUntilItIsGone() {
-        Map.of(NOW_MS, LMO, NOW_MS - Duration.ofHours(2).toMillis(), OMITTED).forEach((atMs, mark) -> {
-            StateView view = new StateView();
-            StateRecord heartbeat = new StateRecord(
-                    new RecordKey.Heartbeat(2), new RecordValue.Heartbeat(1, "h", "0.3.0", true, atMs, ""));
-            view.apply(heartbeat);
-            policy.daemons(view, List.of(heartbeat));
-            assertThat(put(STATE_LOG)).isEqualTo(mark);
-        });
     }
 
     @Test

@@ -8,7 +8,6 @@ import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Touch;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -144,14 +143,7 @@ final class SimulatedDaemon implements AutoCloseable {
         write(List.of(new StateRecord(
                 new RecordKey.Heartbeat(node),
                 StateValues.heartbeat(
-                        nowMs,
-                        "localhost",
-                        "simulated",
-                        true,
-                        nowMs,
-                        "",
-                        null,
-                        List.of(Capability.PROGRESS_SNAPSHOTS.listed())))));
+                        nowMs, "localhost", "simulated", true, nowMs, "", null, List.of("ProgressSnapshots")))));
     }
 
     private void report() {

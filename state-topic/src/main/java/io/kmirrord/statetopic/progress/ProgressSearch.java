@@ -3,7 +3,6 @@ package io.kmirrord.statetopic.progress;
 
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statetopic.Activity;
-import io.kmirrord.statetopic.ActivityMeter;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.ProgressNeed;
 import io.kmirrord.statetopic.codec.ProgressCodec;
@@ -36,7 +35,7 @@ final class ProgressSearch {
     private static final long HOUR_MS = 60 * MINUTE_MS;
     private static final long LATEST_MS = 20_000;
 
-    /** Ages at which the older periods start. Earlier releases write an unchanged partition every ten minutes. */
+    /** Ages at which the older periods start.  */
     private static final List<Long> OLDER_MS =
             List.of(MINUTE_MS, 3 * MINUTE_MS, 11 * MINUTE_MS, 30 * MINUTE_MS, HOUR_MS);
 
@@ -47,9 +46,6 @@ final class ProgressSearch {
     private static final long BEFORE_HEARTBEAT_MS = 45_000;
 
     private static final long AFTER_HEARTBEAT_MS = 15_000;
-
-    /** The window of the rates, and an earlier release's report before it. */
-    private static final long CHANGES_FOR_RATES_MS = 16 * MINUTE_MS;
 
     private final ProgressLog log;
     private final ProgressCodec codec;
@@ -71,20 +67,18 @@ final class ProgressSearch {
      *
      * @param timeout for the last 20 seconds
      * @param patience for everything older
-     * @param olderBytes limits the search backwards, unless a daemon writes no snapshots
+     * @param olderBytes limits the search backwards
      * @return empty if the timeout passed
      */
     Optional<Map<PartitionId, PartitionProgress>> run(Deadline timeout, Deadline patience, long olderBytes) {
         if (!read(new Period(nowMs - LATEST_MS, Period.END), timeout)) {
             return Optional.empty();
         }
-        if (need.daemons().stream().noneMatch(daemon -> daemon.changesOnly() && ranInLastHour(daemon))) {
-            bytesLeft = olderBytes;
-        }
+        bytesLeft = olderBytes;
         long reachedMs = readBackwards(patience);
         bytesLeft = Long.MAX_VALUE;
         readSilentDaemons(reachedMs, patience);
-        return Optional.of(reports(need.rates() ? ratesFromChanges(patience) : Map.of()));
+        return Optional.of(reports());
     }
 
     private boolean ranInLastHour(ProgressNeed.Daemon daemon) {
@@ -104,9 +98,8 @@ final class ProgressSearch {
     }
 
     private void readSilentDaemons(long reachedMs, Deadline patience) {
-        // A daemon that writes only changes is left out: a part of its reports says nothing about its present state.
         List<ProgressNeed.Daemon> silent = need.daemons().stream()
-                .filter(daemon -> !daemon.changesOnly() && ranInLastHour(daemon))
+                .filter(this::ranInLastHour)
                 .filter(daemon -> daemon.heartbeatMs() - BEFORE_HEARTBEAT_MS < reachedMs)
                 .sorted(Comparator.comparingLong(ProgressNeed.Daemon::heartbeatMs)
                         .reversed())
@@ -156,49 +149,13 @@ final class ProgressSearch {
         return true;
     }
 
-    /** Computes the rates for daemons of earlier releases; later releases measure their own. Empty on timeout. */
-    private Map<PartitionId, Activity> ratesFromChanges(Deadline patience) {
-        Map<PartitionId, Integer> leaderEpochs = new HashMap<>();
-        for (NewestReports.Found newest : found.all()) {
-            if (!newest.report().snapshot() && need.includes(newest.report().partition())) {
-                leaderEpochs.put(newest.report().partition(), newest.report().leaderEpoch());
-            }
-        }
-        Map<PartitionId, ActivityMeter> meters = new HashMap<>();
-        Map<PartitionId, Activity> measured = new HashMap<>();
-        boolean whole = !leaderEpochs.isEmpty()
-                && log.scan(new Period(nowMs - CHANGES_FOR_RATES_MS, Period.END), patience, record -> {
-                    if (Contents.read(record.headers()).isPresent()) {
-                        return true;
-                    }
-                    for (PartitionProgress report : decode(record, leaderEpochs::containsKey)) {
-                        PartitionId id = report.partition();
-                        if (Objects.equals(leaderEpochs.get(id), report.leaderEpoch())) {
-                            measured.put(
-                                    id,
-                                    meters.computeIfAbsent(id, key -> new ActivityMeter())
-                                            .add(report));
-                        }
-                    }
-                    return true;
-                });
-        return whole ? measured : Map.of();
-    }
-
-    private Map<PartitionId, PartitionProgress> reports(Map<PartitionId, Activity> fromChanges) {
+    private Map<PartitionId, PartitionProgress> reports() {
         Map<PartitionId, PartitionProgress> reports = new HashMap<>();
         for (NewestReports.Found newest : found.all()) {
             PartitionProgress report = found.completed(newest.report());
-            Activity derived = fromChanges.get(report.partition());
-            Activity activity = derived == null ? report.activity() : derived;
-            if (newest.timestampMs() < nowMs - Activity.WINDOW_MS) {
-                activity = activity.expired();
-            }
-            if (derived != null && activity.written() < 0 && !activity.grew()) {
-                // Such a daemon would have reported a write.
-                activity = new Activity(0, activity.copied(), activity.recordBytes(), false);
-            }
-            reports.put(report.partition(), activity.equals(report.activity()) ? report : report.with(activity));
+            boolean expired = newest.timestampMs() < nowMs - Activity.WINDOW_MS;
+            reports.put(
+                    report.partition(), expired ? report.with(report.activity().expired()) : report);
         }
         return reports;
     }

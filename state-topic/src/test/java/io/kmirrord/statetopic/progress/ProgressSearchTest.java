@@ -77,14 +77,14 @@ final class ProgressSearchTest {
             }
             log.snapshot(node, atMs, reports);
         }
-        daemons.add(new Daemon(node, toMs, false));
+        daemons.add(new Daemon(node, toMs));
     }
 
     private Map<PartitionId, PartitionProgress> read(Map<PartitionId, Integer> leaderEpochs) {
         Map<String, Set<UUID>> topics =
                 ProgressNeed.offsetsOf(leaderEpochs.keySet(), daemons).topicIds();
         log.bytesRead = 0;
-        return new ProgressSearch(log, new ProgressCodec(), new ProgressNeed(topics, leaderEpochs, true, daemons), NOW)
+        return new ProgressSearch(log, new ProgressCodec(), new ProgressNeed(topics, leaderEpochs, daemons), NOW)
                 .run(Deadline.in(Duration.ofHours(1)), Deadline.in(patience), budget)
                 .orElseThrow();
     }
@@ -163,41 +163,12 @@ final class ProgressSearchTest {
     }
 
     @Test
-    void anOlderDaemonsUnchangedReportIsFoundRegardlessOfTheBudget() {
-        budget = 1;
-        run(1, NOW - 20 * MINUTE, NOW, 3, true, ORDERS);
-        daemons.add(new Daemon(2, NOW, true));
-        PartitionId alive = id("west", 3, 0);
-        log.changes(2, NOW - 9 * MINUTE, change(USERS, 3, 70, NOW - 9 * MINUTE));
-        log.changes(2, NOW - 1_000, change(alive, 3, 5, NOW - 1_000));
-
-        Map<PartitionId, PartitionProgress> found = read(Map.of(ORDERS, 3, USERS, 3));
-
-        assertThat(found.get(USERS))
-                .isEqualTo(change(USERS, 3, 70, NOW - 9 * MINUTE).with(new Activity(0, -1, -1, false)));
-        assertThat(found).as("shows that the unchanged report still holds").containsKey(alive);
-    }
-
-    @Test
     void aPeriodThatWasReadInPartIsDiscarded() {
         log.changes(2, NOW - 50_000, change(USERS, 3, 70, NOW - 50_000));
         log.changes(2, NOW - 40_000, change(USERS, 3, 80, NOW - 40_000));
         log.changes(2, NOW - 30_000, change(USERS, 3, 90, NOW - 30_000));
         budget = 500;
         assertThat(read(Map.of(USERS, 3))).isEmpty();
-    }
-
-    @Test
-    void theRatesOfAnOlderDaemonAreDerivedFromItsChangesOrElseUnknown() {
-        daemons.add(new Daemon(2, NOW, true));
-        for (long atMs = NOW - 10 * MINUTE; atMs <= NOW; atMs += 2_000) {
-            log.changes(2, atMs, change(USERS, 3, atMs / 10, atMs));
-            log.changes(1, atMs, change(USERS, 2, 7, atMs));
-        }
-        assertThat(requireNonNull(read(Map.of(USERS, 3)).get(USERS)).activity())
-                .isEqualTo(new Activity(100, 100, 10, true));
-        patience = Duration.ZERO;
-        assertThat(requireNonNull(read(Map.of(USERS, 3)).get(USERS))).isEqualTo(change(USERS, 3, NOW / 10, NOW));
     }
 
     @Test

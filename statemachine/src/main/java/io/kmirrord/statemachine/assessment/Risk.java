@@ -167,8 +167,6 @@ public enum Risk {
             Status.UNKNOWN,
             "these daemons have not reported a rehearsal of the failover",
             "start them; if they run, their /readyz names the cause, such as rejected credentials or a missing permission"),
-    OLDER_DAEMONS(
-            Status.UNKNOWN, "these daemons run a release that does not rehearse the failover", "upgrade the daemons"),
     SOURCE_UNAVAILABLE(Status.UNKNOWN, "the source cannot be read", "retry when the daemons can use the source"),
     SOURCE_UNREAD(Status.UNKNOWN, "a request to the source failed", "retry; the coordinator's log has the error"),
     SOURCE_TOO_OLD(
@@ -193,8 +191,6 @@ public enum Risk {
             Status.UNKNOWN,
             "the mirror's coordinator did not respond",
             "check the daemons with `mirrorctl describe MIRROR`, and retry"),
-    OLDER_COORDINATOR(
-            Status.UNKNOWN, "the mirror's coordinator runs a release without this report", "upgrade the daemons"),
     NOT_REPORTED(
             Status.UNKNOWN,
             "the coordinator returned no usable result",

@@ -62,10 +62,7 @@ public enum SyncReason {
             MoveRule.SURROUNDINGS,
             "the destination rejects the value of a config",
             "change the value on the source, or exclude the key from the sync"),
-    REMOTE_STORAGE(
-            MoveRule.SURROUNDINGS,
-            "a daemon or storage bridge is too old for tiered storage",
-            "upgrade the named nodes"),
+    REMOTE_STORAGE(MoveRule.SURROUNDINGS, "a storage bridge is too old for tiered storage", "upgrade the named nodes"),
     SHRINK_DELAYED(
             "a change that reduces retention waits for source.shrink.delay.ms",
             "if the change was a mistake, revert it on the source"),

@@ -64,6 +64,7 @@ final class AddedComponents {
             new Added(RecordValue.Heartbeat.class, "rehearsal", Rehearsal.NONE),
             new Added(RecordValue.Heartbeat.class, "bridge", BridgeCondition.NONE),
             new Added(RecordValue.Heartbeat.class, "salvageRoom", -1),
+            new Added(BridgeCondition.class, "version", ""),
             new Added(Coordinated.class, "pointAgeMs", -1),
             new Added(Coordinated.class, "readiness", ReadinessSummary.NONE),
             new Added(Memory.class, "gaps", Gaps.NONE),

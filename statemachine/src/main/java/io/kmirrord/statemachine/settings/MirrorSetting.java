@@ -8,7 +8,6 @@ import io.kmirrord.statemachine.decision.CutLimits;
 import io.kmirrord.statemachine.decision.RetryPolicy;
 import io.kmirrord.statemachine.settings.ConfigSettings.OnShrink;
 import io.kmirrord.statemachine.settings.MirrorSettings.OnSourceDelete;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,20 +38,18 @@ public final class MirrorSetting {
                     "Used with `source.bootstrap.servers` when the source brokers advertise addresses that the"
                             + " destination cannot reach, for example behind NAT or a tunnel: comma-separated"
                             + " `advertised:port=reachable:port` entries");
-    static final Setting<String> TOPIC_PREFIX = TABLE.since(Capability.SETTINGS_OF_0_2)
-            .optional(
-                    TopicNames.PREFIX,
-                    "",
-                    TopicNames::prefix,
-                    "[Prefix](mirrors.md#topic-prefixes) of the topic names on the destination, such as `west.`. Topic patterns"
-                            + " and `--topics` include it. Cannot be changed");
-    static final Setting<String> SOURCE_TOPIC_PREFIX = TABLE.since(Capability.SETTINGS_OF_0_2)
-            .optional(
-                    TopicNames.SOURCE_PREFIX,
-                    "",
-                    TopicNames::prefix,
-                    "Prefix that is removed from the source's topic names; source topics without it are ignored. `failback`"
-                            + " sets it to reverse `topic.prefix`. Cannot be changed");
+    static final Setting<String> TOPIC_PREFIX = TABLE.optional(
+            TopicNames.PREFIX,
+            "",
+            TopicNames::prefix,
+            "[Prefix](mirrors.md#topic-prefixes) of the topic names on the destination, such as `west.`. Topic patterns"
+                    + " and `--topics` include it. Cannot be changed");
+    static final Setting<String> SOURCE_TOPIC_PREFIX = TABLE.optional(
+            TopicNames.SOURCE_PREFIX,
+            "",
+            TopicNames::prefix,
+            "Prefix that is removed from the source's topic names; source topics without it are ignored. `failback`"
+                    + " sets it to reverse `topic.prefix`. Cannot be changed");
     static final Setting<Long> SOURCE_METADATA_POLL = TABLE.number(
             "source.metadata.poll.ms", 1_000, 100, 60_000, "Interval between metadata requests to the source");
     static final Setting<Long> SOURCE_CONNECT_TIMEOUT = TABLE.number(
@@ -66,14 +63,13 @@ public final class MirrorSetting {
             0,
             1L << 40,
             "Maximum fetch throughput of the mirror, per daemon; `0` means no [limit](daemon.md#limits)");
-    static final Setting<Long> FETCH_INTERVAL = TABLE.dispensableSince(Capability.FETCH_ROUNDS)
-            .number(
-                    MirrorSettings.FETCH_INTERVAL,
-                    100,
-                    0,
-                    1_000,
-                    "Interval between the [rounds](daemon.md#rounds) in which new records are replicated. It saves CPU time and adds"
-                            + " to the RPO; `0` replicates immediately. [Older mirrors](reference/upgrade-notes.md#050) default to `0`");
+    static final Setting<Long> FETCH_INTERVAL = TABLE.number(
+            MirrorSettings.FETCH_INTERVAL,
+            100,
+            0,
+            1_000,
+            "Interval between the [rounds](daemon.md#rounds) in which new records are replicated. It saves CPU time and adds"
+                    + " to the RPO; `0` replicates immediately. Mirrors that were created before 0.5.0 default to `0`");
 
     static final Setting<Integer> REPLICATION_FACTOR = TABLE.integer(
             "replication.factor",
@@ -83,8 +79,7 @@ public final class MirrorSetting {
             "Replication factor of topics created on the destination; `-1` uses the destination's"
                     + " `default.replication.factor`. If it is not set, the mirror uses the source topic's"
                     + " if that is higher, up to the number of brokers");
-    static final Setting<Set<Integer>> IGNORED_NODES = TABLE.since(Capability.SETTINGS_OF_0_2)
-            .list()
+    static final Setting<Set<Integer>> IGNORED_NODES = TABLE.list()
             .optional(
                     MirrorSettings.IGNORED_NODES,
                     Set.of(),
@@ -103,11 +98,10 @@ public final class MirrorSetting {
             0,
             Long.MAX_VALUE,
             "Maximum number of bytes that a start truncates from a partition without `--confirm-cut`");
-    static final Setting<CutLimits.SalvageScope> SALVAGE_SCOPE = TABLE.dispensableSince(Capability.SALVAGE_SCOPE)
-            .choice(
-                    MirrorSettings.SALVAGE_SCOPE,
-                    CutLimits.SalvageScope.ALL,
-                    "Records that are salvaged before a compacted partition is replicated from scratch: `all`, or only the `unreplicated` ones, which the source lacks");
+    static final Setting<CutLimits.SalvageScope> SALVAGE_SCOPE = TABLE.choice(
+            MirrorSettings.SALVAGE_SCOPE,
+            CutLimits.SalvageScope.ALL,
+            "Records that are salvaged before a compacted partition is replicated from scratch: `all`, or only the `unreplicated` ones, which the source lacks");
     static final Setting<OnGap> ON_GAP = TABLE.choice(
             "on.gap",
             OnGap.CONTINUE,
@@ -122,20 +116,15 @@ public final class MirrorSetting {
             "on.source.delete",
             OnSourceDelete.KEEP,
             "Action when a topic is deleted on the source: `keep` it read-only, or `stop` it");
-    static final Setting<Long> OFFSET_GAP = TABLE.since(Capability.OFFSET_GAP)
-            .optional(
-                    OffsetGaps.SETTING,
-                    0L,
-                    OffsetGaps::parse,
-                    "Offsets that `failover` and `stop` leave unused in each partition, for applications that store offsets outside"
-                            + " Kafka: 1000 to 2000000000, or 0 for none");
-    static final Setting<Boolean> UNMARKED_STATE_LOGS = TABLE.since(Capability.UNMARKED_STOPS)
-            .flag(
-                    "unmarked.state.logs",
-                    true,
-                    "Whether a stop omits the mark in [state logs](applications.md#state-logs)");
-    static final Setting<List<String>> UNMARKED_TOPICS = TABLE.since(Capability.UNMARKED_STOPS)
-            .list()
+    static final Setting<Long> OFFSET_GAP = TABLE.optional(
+            OffsetGaps.SETTING,
+            0L,
+            OffsetGaps::parse,
+            "Offsets that `failover` and `stop` leave unused in each partition, for applications that store offsets outside"
+                    + " Kafka: 1000 to 2000000000, or 0 for none");
+    static final Setting<Boolean> UNMARKED_STATE_LOGS = TABLE.flag(
+            "unmarked.state.logs", true, "Whether a stop omits the mark in [state logs](applications.md#state-logs)");
+    static final Setting<List<String>> UNMARKED_TOPICS = TABLE.list()
             .optional(
                     MarkSettings.TOPICS,
                     List.of(),
@@ -187,11 +176,10 @@ public final class MirrorSetting {
             "Interval between group offset syncs. After a failover, consumers reprocess the records that"
                     + " they consumed since the last sync");
 
-    static final Setting<Boolean> GROUPS_CONFIGS = TABLE.since(Capability.SETTINGS_OF_0_2)
-            .flag(
-                    "groups.configs.sync.enabled",
-                    true,
-                    "Whether [group configs](consumer-groups.md#group-configs) are synced and compared");
+    static final Setting<Boolean> GROUPS_CONFIGS = TABLE.flag(
+            "groups.configs.sync.enabled",
+            true,
+            "Whether [group configs](consumer-groups.md#group-configs) are synced and compared");
     static final Setting<Map<String, String>> TOPIC_CONFIG =
             TABLE.prefixed("topic.config.", "Overrides the [topic config](topic-configs.md) KEY on the destination");
     static final Setting<Set<String>> TOPIC_PROPERTIES_EXCLUDE = TABLE.list()
@@ -200,8 +188,7 @@ public final class MirrorSetting {
                     Set.of(),
                     ConfigSettings::keys,
                     "Additional topic configs that are not synced, comma-separated");
-    static final Setting<ExcludedUsers> USERS_EXCLUDE = TABLE.since(Capability.SETTINGS_OF_0_4)
-            .list()
+    static final Setting<ExcludedUsers> USERS_EXCLUDE = TABLE.list()
             .optional(
                     "users.exclude",
                     ExcludedUsers.NONE,
@@ -228,11 +215,10 @@ public final class MirrorSetting {
                     "acls.include", List.of(), AclRule::list, "ACLs to sync; required if `acls.sync.enabled` is true");
     static final Setting<List<AclRule>> ACLS_EXCLUDE =
             TABLE.list().optional("acls.exclude", List.of(), AclRule::list, "ACLs to exclude from `acls.include`");
-    static final Setting<AclSettings.Writes> ACLS_WRITE_SCOPE = TABLE.since(Capability.ACL_WRITE_SCOPE)
-            .choice(
-                    AclSettings.WRITE_SCOPE,
-                    AclSettings.Writes.ALL,
-                    "[Write permissions](acls.md#write-permissions) that are synced: `all` that are selected, or only those that cover no other topics than `mirrored` ones");
+    static final Setting<AclSettings.Writes> ACLS_WRITE_SCOPE = TABLE.choice(
+            AclSettings.WRITE_SCOPE,
+            AclSettings.Writes.ALL,
+            "[Write permissions](acls.md#write-permissions) that are synced: `all` that are selected, or only those that cover no other topics than `mirrored` ones");
     static final Setting<Long> ACLS_INTERVAL =
             TABLE.number("acls.sync.interval.ms", 60_000, 100, DAY_MS, "Interval between ACL syncs");
 
@@ -249,21 +235,18 @@ public final class MirrorSetting {
             1L << 40,
             "Maximum throughput at which each daemon reads from the source for verification");
 
-    static final Setting<Boolean> CONSISTENT = TABLE.since(Capability.SETTINGS_OF_0_2)
-            .flag(
-                    MirrorSettings.CONSISTENT,
-                    false,
-                    "Whether the mirror records the source's transactions for a [consistent failover](consistent-failover.md)");
-    static final Setting<Long> CONSISTENT_WINDOW = TABLE.since(Capability.SETTINGS_OF_0_2)
-            .number(
-                    "consistent.failover.window.ms",
-                    60_000,
-                    2_000,
-                    600_000,
-                    "How far a consistent failover goes back without --confirm-loss. Compaction and deletions on the destination are"
-                            + " delayed by at least this time");
-    static final Setting<OrderSetting> CONSISTENT_ORDER = TABLE.since(Capability.SETTINGS_OF_0_4)
-            .list()
+    static final Setting<Boolean> CONSISTENT = TABLE.flag(
+            MirrorSettings.CONSISTENT,
+            false,
+            "Whether the mirror records the source's transactions for a [consistent failover](consistent-failover.md)");
+    static final Setting<Long> CONSISTENT_WINDOW = TABLE.number(
+            "consistent.failover.window.ms",
+            60_000,
+            2_000,
+            600_000,
+            "How far a consistent failover goes back without --confirm-loss. Compaction and deletions on the destination are"
+                    + " delayed by at least this time");
+    static final Setting<OrderSetting> CONSISTENT_ORDER = TABLE.list()
             .optional(
                     OrderSetting.KEY,
                     OrderSetting.NONE,
@@ -273,8 +256,7 @@ public final class MirrorSetting {
                             + " independent orders. A topic belongs to the stage that names it, otherwise to the first matching pattern; `.*`"
                             + " takes only the remaining topics. A transaction belongs to the earliest stage that it writes to");
 
-    static final Setting<List<String>> CHECK_DISMISSED = TABLE.since(Capability.READINESS)
-            .list()
+    static final Setting<List<String>> CHECK_DISMISSED = TABLE.list()
             .optional(
                     Precaution.DISMISSED,
                     List.of(),
@@ -282,34 +264,4 @@ public final class MirrorSetting {
                     "Items of the [readiness report](prepare.md#dismiss-an-item) whose risk you accept, comma-separated, such as `quotas,switchover,broker-settings:super.users`");
 
     private MirrorSetting() {}
-
-    /**
-     * A part of a mirror's settings that older daemons reject.
-     *
-     * @param subject for messages: the key, or an item of its value
-     */
-    public record Requirement(String key, String subject, Setting.Since since) {}
-
-    /** Returns what the daemons must support to accept these settings. The values need not be valid. */
-    public static List<Requirement> requirements(Map<String, String> config) {
-        List<Requirement> requirements = new ArrayList<>();
-        for (Setting<?> row : TABLE.rows()) {
-            if (config.containsKey(row.key())) {
-                row.since().ifPresent(since -> requirements.add(new Requirement(row.key(), row.key(), since)));
-            }
-        }
-        Precaution.dismissed(config).stream()
-                .sorted()
-                .forEach(item -> requirements.add(new Requirement(
-                        Precaution.DISMISSED,
-                        "the item " + item.word() + " of " + Precaution.DISMISSED,
-                        new Setting.Since(item.since(), false))));
-        if (!Precaution.dismissedKeys(config).isEmpty()) {
-            requirements.add(new Requirement(
-                    Precaution.DISMISSED,
-                    Precaution.BROKER_KEY + "KEY in " + Precaution.DISMISSED,
-                    new Setting.Since(Precaution.BROKER_SETTINGS.since(), false)));
-        }
-        return requirements;
-    }
 }

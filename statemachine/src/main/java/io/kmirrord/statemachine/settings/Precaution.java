@@ -12,47 +12,36 @@ import java.util.stream.Stream;
 
 /** An item of the readiness report, the most urgent first. Its {@link #word} is stored, printed and typed by operators. */
 public enum Precaution {
-    HEALTH(Capability.READINESS),
-    SOURCE(Capability.REHEARSAL),
-    REHEARSAL(Capability.REHEARSAL),
-    PERMISSIONS(Capability.PERMISSION_CHECK),
-    TOPICS(Capability.FORGOTTEN_TOPICS_ITEM),
-    CONFIGS(Capability.READINESS),
-    TRANSACTIONS(Capability.READINESS),
-    ORDER(Capability.READINESS),
-    ACLS(Capability.READINESS),
-    USERS(Capability.READINESS),
-    BROKER_SETTINGS(Capability.BROKER_SETTINGS_ITEM),
-    STATE_LOGS(Capability.READINESS),
-    OFFSET_GAP(Capability.READINESS),
-    MARK(Capability.MARK_ITEM),
-    GROUPS(Capability.READINESS),
-    MIN_ISR(Capability.READINESS),
-    AUTO_CREATE(Capability.READINESS),
-    QUOTAS(Capability.READINESS),
-    CHANGELOGS(Capability.READINESS),
-    FAILBACK(Capability.READINESS),
-    SWITCHOVER(Capability.READINESS),
-    DRILL(Capability.READINESS),
+    HEALTH,
+    SOURCE,
+    REHEARSAL,
+    PERMISSIONS,
+    TOPICS,
+    CONFIGS,
+    TRANSACTIONS,
+    ORDER,
+    ACLS,
+    USERS,
+    BROKER_SETTINGS,
+    STATE_LOGS,
+    OFFSET_GAP,
+    MARK,
+    GROUPS,
+    MIN_ISR,
+    AUTO_CREATE,
+    QUOTAS,
+    CHANGELOGS,
+    FAILBACK,
+    SWITCHOVER,
+    DRILL,
     /** Not in the report: dismissing it ends the alert about failed-over topics without a standby. */
-    STANDBY(Capability.STANDBY_ALERT);
+    STANDBY;
 
     /** The mirror setting that lists the items whose risk the operator accepts. */
     public static final String DISMISSED = "check.dismissed";
 
     /** Precedes the key in an entry of {@link #DISMISSED} that dismisses one broker config or feature. */
     public static final String BROKER_KEY = "broker-settings:";
-
-    private final Capability since;
-
-    Precaution(Capability since) {
-        this.since = since;
-    }
-
-    /** Returns the capability of the daemons that know this item. Older ones reject it in {@link #DISMISSED}. */
-    public Capability since() {
-        return since;
-    }
 
     /** Returns the name for operators, such as {@code min-isr}. */
     public String word() {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.settings;
 
-import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -12,17 +11,10 @@ import java.util.function.Function;
  * @param accepted range or choices; empty if the meaning says it
  * @param meaning for the guide, in Markdown
  * @param form how the value is written
- * @param since the daemons that know a mirror setting; empty if all do
  * @param reading gets the value from a reader, or the default
  */
 public record Setting<T>(
-        String key,
-        String byDefault,
-        String accepted,
-        String meaning,
-        Form form,
-        Optional<Since> since,
-        Function<SettingsReader, T> reading) {
+        String key, String byDefault, String accepted, String meaning, Form form, Function<SettingsReader, T> reading) {
     /** The syntax of a value. */
     public enum Form {
         TEXT,
@@ -31,11 +23,4 @@ public record Setting<T>(
         /** Grows with the number of topics, groups or nodes, and may therefore be long. */
         LIST
     }
-
-    /**
-     * The capability without which a daemon rejects a setting, and stops replicating its mirror.
-     *
-     * @param dispensable whether a reverse mirror is created without the setting if a daemon lacks the capability
-     */
-    public record Since(Capability capability, boolean dispensable) {}
 }

@@ -4,7 +4,6 @@ package io.kmirrord.statemachine.settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -14,36 +13,24 @@ import java.util.function.Function;
 public final class SettingsTable {
     private final List<Setting<?>> rows;
     private final Setting.Form form;
-    private final Optional<Setting.Since> since;
 
     /** Creates an empty table. */
     public SettingsTable() {
-        this(new ArrayList<>(), Setting.Form.TEXT, Optional.empty());
+        this(new ArrayList<>(), Setting.Form.TEXT);
     }
 
-    private SettingsTable(List<Setting<?>> rows, Setting.Form form, Optional<Setting.Since> since) {
+    private SettingsTable(List<Setting<?>> rows, Setting.Form form) {
         this.rows = rows;
         this.form = form;
-        this.since = since;
     }
 
     /** Returns a view of this table that adds a setting whose value is a list. */
     SettingsTable list() {
-        return new SettingsTable(rows, Setting.Form.LIST, since);
-    }
-
-    /** Returns a view of this table that adds a setting which only daemons with a capability know. */
-    SettingsTable since(Capability capability) {
-        return new SettingsTable(rows, form, Optional.of(new Setting.Since(capability, false)));
-    }
-
-    /** As {@link #since}, for a setting that a reverse mirror can safely do without. */
-    SettingsTable dispensableSince(Capability capability) {
-        return new SettingsTable(rows, form, Optional.of(new Setting.Since(capability, true)));
+        return new SettingsTable(rows, Setting.Form.LIST);
     }
 
     private SettingsTable word() {
-        return new SettingsTable(rows, Setting.Form.WORD, since);
+        return new SettingsTable(rows, Setting.Form.WORD);
     }
 
     /** An integer between two inclusive bounds. */
@@ -115,7 +102,7 @@ public final class SettingsTable {
 
     private <T> Setting<T> add(
             String key, String byDefault, String accepted, String meaning, Function<SettingsReader, T> reading) {
-        Setting<T> setting = new Setting<>(key, byDefault, accepted, meaning, form, since, reading);
+        Setting<T> setting = new Setting<>(key, byDefault, accepted, meaning, form, reading);
         rows.add(setting);
         return setting;
     }

@@ -6,8 +6,6 @@ public sealed interface SurveyResult permits SourceSurvey, SurveyResult.Unavaila
     /** Reason why the source was not read. */
     enum Cause {
         SOURCE_UNREACHABLE,
-        /** The coordinator's release does not serve the request. */
-        OLDER_DAEMON,
         NO_COORDINATOR,
         NO_RESPONSE,
         /** The request could not be written, or the coordinator or the source rejected it. */

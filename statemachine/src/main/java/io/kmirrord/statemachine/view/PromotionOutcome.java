@@ -13,17 +13,12 @@ import java.util.OptionalLong;
  *
  * @param generation the highest of the topics that were compared; empty if the response has no readable one
  * @param notes what is reported but does not prevent the move, without line breaks
- * @param transactionalIds describes the producers that a switchover affects; empty while neither cluster is writable, and before 0.4.0
+ * @param transactionalIds describes the producers that a switchover affects; empty while neither cluster is writable
  */
 public record PromotionOutcome(OptionalLong generation, NameList notes, Optional<String> transactionalIds) {
     private static final String GENERATION = "generation";
     private static final String NOTES = "notes";
     private static final String TRANSACTIONAL_IDS = "transactionalIds";
-
-    /** The key under which an earlier mirrorctl looks for the notes, which it prints on one line. */
-    private static final String FORMER_NOTES = "skipped";
-
-    private static final int MOST_FORMER_NOTES = 20;
 
     /** Reads the stored form; accepts any details. */
     public static PromotionOutcome of(Map<String, String> details) {
@@ -42,7 +37,6 @@ public record PromotionOutcome(OptionalLong generation, NameList notes, Optional
         Map<String, String> details = new HashMap<>();
         generation.ifPresent(number -> details.put(GENERATION, Long.toString(number)));
         details.put(NOTES, notes.joined("\n"));
-        details.put(FORMER_NOTES, notes.limit(MOST_FORMER_NOTES).joined("; "));
         transactionalIds.ifPresent(description -> details.put(TRANSACTIONAL_IDS, description));
         return details;
     }

@@ -415,7 +415,7 @@ public sealed interface RecordValue
      * @param problem why the daemon does nothing, and what to do about it; empty if it acts
      * @param allowedAddresses entries of {@link io.kmirrord.statemachine.settings.AllowedAddresses}; null if the daemon does not report
      *     them. Only {@code mirrorctl} reads them: no daemon takes permissions from the state topic
-     * @param requests types of coordinator requests that the daemon serves; empty if its release does not report them
+     * @param requests the features of the daemon, which only 0.7.0 reads
      * @param coordinated by mirror, for those that the daemon coordinates; empty if its release does not report them
      * @param forgotten topics that the daemon's broker leads and whose start the state topic has lost
      * @param holds topics that the daemon's broker leads and whose switchover is unfinished

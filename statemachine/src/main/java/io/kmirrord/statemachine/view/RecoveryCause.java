@@ -15,7 +15,6 @@ public enum RecoveryCause {
     NOT_ENABLED("the mirror does not have consistent.failover=true"),
     BAD_SETTINGS("the mirror's settings or the request's patterns are invalid"),
     NO_RUNNING_TOPIC("none of the selected topics is being mirrored"),
-    OLDER_DAEMON("a daemon or storage bridge is too old for this request"),
     IN_PROGRESS("another consistent failover is in progress"),
     TIMED_OUT("the search for a recovery point took too long"),
     DESTINATION_NOT_READY("a partition, broker or daemon of the destination is not ready"),

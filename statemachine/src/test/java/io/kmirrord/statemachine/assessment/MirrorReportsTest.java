@@ -108,7 +108,7 @@ final class MirrorReportsTest {
 
     @Test
     void aDegradedBridgeIsAFinding() {
-        BridgeCondition degraded = new BridgeCondition(List.of("append"), List.of("holds"), Map.of());
+        BridgeCondition degraded = new BridgeCondition("", List.of("append"), List.of("holds"), Map.of());
         NodeReports nodes =
                 new NodeReports(Map.of(1, degraded, 2, BridgeCondition.NONE), new Rehearsals(MIRROR, Map.of()));
 

@@ -47,7 +47,6 @@ public record Reversal(Invocation call, String name, ChangeMode change, Destinat
     public Optional<Report> check(List<String> topics, PermissionCheck permissions, boolean urgent) {
         Stamp stamp = call.stamp();
         CheckPlan defined = reverse.create()
-                .map(create -> cluster.read(view -> create.forDaemonsOf(view, stamp.nowMs())))
                 .map(CreatePlan::check)
                 .orElseGet(() -> cluster.read(view -> CheckPlan.of(view, reverse.name())));
         // The check fails for a name or pattern without a topic, which a mirror keeps after the topic was deleted.
@@ -78,19 +77,11 @@ public record Reversal(Invocation call, String name, ChangeMode change, Destinat
             boolean confirmConsumers,
             boolean overwriteLocal,
             UnaryOperator<ChangeReport> review) {
-        reverse.create().ifPresent(planned -> {
+        reverse.create().ifPresent(create -> {
             Stamp stamp = call.stamp();
-            CreatePlan create = cluster.read(view -> planned.forDaemonsOf(view, stamp.nowMs()));
             new Change(call, change, "create", create.mirror(), stamp)
                     .settle(cluster, view -> create.decide(view, stamp));
             call.note(name + " " + call.mirror() + ": created mirror " + create.mirror());
-            for (String setting : planned.config().keySet().stream()
-                    .filter(key -> !create.config().containsKey(key))
-                    .toList()) {
-                call.note(
-                        "mirror " + create.mirror() + " does not get " + setting
-                                + ", which is unknown to a daemon of its cluster; upgrade the daemons, then set it with `mirrorctl config`");
-            }
         });
         if (reverse.includes().isEmpty()) {
             return await(direction.started(), review);

@@ -15,7 +15,6 @@ import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RpoLimit;
@@ -157,11 +156,9 @@ public record RpoReversal(Invocation call, ClusterPair pair, Direction direction
 
     private void store(
             RpoRequests source, RpoRequests destination, Map<RpoPolicy.Rule, List<StateView.DesiredTopic>> groups) {
-        source.daemonProblem(Capability.RPO_POLICY)
-                .or(() -> destination.daemonProblem(Capability.RPO_POLICY))
-                .ifPresent(problem -> {
-                    throw new FailedException(problem);
-                });
+        source.daemonProblem().or(destination::daemonProblem).ifPresent(problem -> {
+            throw new FailedException(problem);
+        });
         List<String> principals = destination.principals();
         long attempt = source.read(Quorum.ALL).nextAttempt(call.clock().millis());
         groups.forEach((rule, topics) -> {

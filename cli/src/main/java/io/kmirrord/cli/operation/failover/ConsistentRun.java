@@ -3,7 +3,6 @@ package io.kmirrord.cli.operation.failover;
 
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.Figure;
-import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.io.CliError;
@@ -24,7 +23,6 @@ import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.DrillMarks;
 import io.kmirrord.cli.plan.EndedDrill;
 import io.kmirrord.cli.plan.MoveTarget;
-import io.kmirrord.cli.plan.OffsetGapPlan;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
@@ -41,14 +39,10 @@ import io.kmirrord.cli.report.RecoverySetsReport;
 import io.kmirrord.statemachine.assessment.Assessment;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Move;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.DaemonRequest.ConsistentFailover;
-import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoveryPoint;
@@ -148,10 +142,6 @@ public record ConsistentRun(
     /** Returns the selected topics, after the checks that need no coordinator. */
     private Selection select() {
         Selection selection = destination.readToEnd(plan::select);
-        long pendingGap = destination.read(plan::pendingGap);
-        if (pendingGap > 0) {
-            OffsetGapPlan.requireSupport(mirror(), pendingGap, call.heartbeats(destination));
-        }
         checkDrill(selection);
         if (!destination.read(plan::unfinished).isEmpty()
                 || (selection.running().isEmpty() && !selection.rewound().isEmpty())) {
@@ -175,7 +165,6 @@ public record ConsistentRun(
                     "while the source is available, run `mirrorctl config " + mirror() + " --set "
                             + MirrorSettings.CONSISTENT + "=true`. " + plain());
         }
-        requireSupport();
         destination
                 .read(view -> OrderAdvice.of(view, mirror()))
                 .flatMap(OrderAdvice::setting)
@@ -197,36 +186,6 @@ public record ConsistentRun(
             throw rejection(RecoveryCause.NO_RUNNING_TOPIC, fact, remedy);
         }
         call.note("warning: " + fact + "; " + remedy);
-    }
-
-    /** A coordinator that is down may return in time, and one that has just started lists the request in a later heartbeat. */
-    private void requireSupport() {
-        Capability capability = plan.message(true, 0) instanceof ConsistentFailover
-                ? Capability.CONSISTENT_FAILOVER
-                : Capability.SCOPED_FAILOVER;
-        RecordValue.Heartbeat last =
-                call.heartbeatsAtHand(destination).byNode().get(destination.coordinatorNode(mirror()));
-        if (last != null && DaemonSupport.has(last, capability)) {
-            // It does not matter whether that daemon is running, and finding out can take a heartbeat interval.
-            return;
-        }
-        Duration grace = Duration.ofMillis(Math.min(timeout.toMillis(), Heartbeats.FRESH_MS));
-        Optional<SurveyResult.Unavailable> older = waiter(grace)
-                .until(
-                        () -> new LiveSource(call)
-                                .unserved(destination, capability)
-                                .filter(why -> why.cause() == SurveyResult.Cause.OLDER_DAEMON),
-                        Optional::isEmpty);
-        if (older.isPresent()) {
-            throw rejection(
-                    RecoveryCause.OLDER_DAEMON,
-                    "the mirror's coordinator, the daemon on node " + destination.coordinatorNode(mirror())
-                            + ", or its storage bridge is too old for a consistent failover"
-                            + (plan.message(true, 0) instanceof ConsistentFailover
-                                    ? ""
-                                    : " with --exclude or --confirm-loss"),
-                    "upgrade the daemons and the storage bridges, then retry. " + plain());
-        }
     }
 
     private Optional<Outcome> previewed() {
@@ -387,8 +346,7 @@ public record ConsistentRun(
     private String silence() {
         return "the coordinator did not respond within " + Durations.text(timeout.toMillis())
                 + new LiveSource(call)
-                        .unserved(destination, Capability.CONSISTENT_FAILOVER)
-                        .filter(why -> why.cause() == SurveyResult.Cause.NO_COORDINATOR)
+                        .unserved(destination)
                         .map(why -> "; " + why.text())
                         .orElse("");
     }

@@ -61,10 +61,6 @@ public record DesiredStateRun(
         DesiredStatePlan plan = new DesiredStatePlan(verb, call.mirror(), patterns, gap);
         Stamp stamp = call.stamp();
         if (verb.stops()) {
-            long pendingGap = destination.readToEnd(plan::pendingGap);
-            if (pendingGap > 0) {
-                OffsetGapPlan.requireSupport(call.mirror(), pendingGap, call.heartbeats(destination));
-            }
             confirm(destination, consent, view -> plan.decide(view, stamp));
         }
         // The confirmation may have taken a long time, and the stop time determines which source records count as

@@ -9,7 +9,6 @@ import io.kmirrord.cli.operation.Change;
 import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
-import io.kmirrord.cli.operation.LiveSource;
 import io.kmirrord.cli.operation.MoveCheck;
 import io.kmirrord.cli.operation.Opening;
 import io.kmirrord.cli.operation.Requests;
@@ -26,9 +25,7 @@ import io.kmirrord.cli.report.ChangeReport.Shortfall;
 import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.assessment.MoveRule;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Commands;
-import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statemachine.view.ObstacleLines;
@@ -41,7 +38,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -71,7 +67,6 @@ public final class PromoteRun {
                 call, destination, call.mirror(), Move.PROMOTE, Snapshot.wanted(plan.patterns()), accepted);
         List<String> names = destination.readToEnd(view -> plan.topics(view, Long.MAX_VALUE));
         if (!change.dryRun() && (!names.isEmpty() || destination.read(plan::awaitsTopics))) {
-            requireCurrentCoordinator(destination);
             Set<String> deleted = consent.isOpen() ? check.deleted() : Set.of();
             consent.ask(
                     call,
@@ -130,25 +125,6 @@ public final class PromoteRun {
                     ? new Change(call, change, VERB, call.mirror(), stamp)
                             .rejected(check.destination(), e, e.detail().replaceAll("\\s+", " "))
                     : e;
-        }
-    }
-
-    /** Returns why the coordinator would ignore the request. One that is only down may return in time. */
-    private Optional<String> olderCoordinator(Destination destination) {
-        return new LiveSource(call)
-                .unserved(destination, Capability.PROMOTION_CHECK)
-                .filter(why -> why.cause() == SurveyResult.Cause.OLDER_DAEMON)
-                .map(SurveyResult.Unavailable::text);
-    }
-
-    private void requireCurrentCoordinator(Destination destination) {
-        Optional<String> older = olderCoordinator(destination);
-        if (older.isPresent()) {
-            throw CliError.LAGGING.withRemedy(
-                    "upgrade the daemons, then retry. Or compare both clusters yourself, then run `mirrorctl stop "
-                            + call.mirror() + Commands.TOPICS + "`",
-                    call.mirror(),
-                    older.get());
         }
     }
 
@@ -236,10 +212,6 @@ public final class PromoteRun {
     }
 
     private RecordValue.Outcome compareAfterStop(Destination destination, PromotePlan plan, Stamp stopped) {
-        Optional<String> older = olderCoordinator(destination);
-        if (older.isPresent()) {
-            return notCompared(older.get());
-        }
         Requests requests = new Requests(call, destination, call.mirror(), change.timeout());
         long expiresMs = requests.expiresMs();
         RecordKey.Request key =

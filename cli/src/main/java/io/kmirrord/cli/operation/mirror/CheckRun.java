@@ -24,9 +24,7 @@ import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.codec.ReadinessCodec;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Precaution;
-import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -109,10 +107,7 @@ record CheckRun(Invocation call, Destination destination, Duration timeout) {
     }
 
     private Optional<Risk> unserved() {
-        return new LiveSource(call)
-                .unserved(destination, Capability.READINESS)
-                .map(why ->
-                        why.cause() == SurveyResult.Cause.OLDER_DAEMON ? Risk.OLDER_COORDINATOR : Risk.NO_COORDINATOR);
+        return new LiveSource(call).unserved(destination).map(why -> Risk.NO_COORDINATOR);
     }
 
     /** The source check needs fewer permissions than this, so a failure must not end the command. */

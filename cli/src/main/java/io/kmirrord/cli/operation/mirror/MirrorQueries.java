@@ -6,6 +6,7 @@ import io.kmirrord.cli.facts.Directions;
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.Snapshot;
+import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.report.CheckReport;
 import io.kmirrord.cli.report.DescribeReport;
 import io.kmirrord.cli.report.FollowUps;
@@ -25,7 +26,8 @@ public record MirrorQueries(Invocation call) {
     public ListReport list(Destination destination) {
         Heartbeats heartbeats = call.heartbeats(destination);
         return ListReport.of(
-                withStages(destination, Snapshot.withoutRates(destination, heartbeats)),
+                withStages(
+                        destination, Snapshot.of(destination, Optional.empty(), Patterns.parse(List.of()), heartbeats)),
                 destination.read(SwitchoverReport::of),
                 heartbeats.moved(),
                 destination.read(RpoLimitsReport::of));

@@ -8,8 +8,6 @@ import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Rehearsals;
 import io.kmirrord.statemachine.assessment.Risk;
-import io.kmirrord.statemachine.settings.Capability;
-import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Rehearsal;
@@ -22,7 +20,7 @@ import java.util.Set;
 
 /** Collects the rehearsals that a readiness request causes. They arrive in heartbeats, which need no transaction. For one thread; blocks. */
 record RehearsalResults(Invocation call, Destination destination) {
-    private record Seen(Map<Integer, Rehearsal> results, List<String> pending, List<String> down, List<String> older) {}
+    private record Seen(Map<Integer, Rehearsal> results, List<String> pending, List<String> down) {}
 
     /** @param request empty if none was sent, so that only the faults of earlier rehearsals are known */
     ReadinessItem await(Waiter waiter, Optional<RecordKey.Request> request) {
@@ -38,20 +36,16 @@ record RehearsalResults(Invocation call, Destination destination) {
         if (!seen.down().isEmpty()) {
             return ReadinessItem.of(Risk.NOT_REHEARSED, List.of(), seen.down());
         }
-        return seen.older().isEmpty()
-                ? ReadinessItem.ifAny(Risk.NOT_REHEARSED, List.of(), seen.pending())
-                : ReadinessItem.of(Risk.OLDER_DAEMONS, List.of(), seen.older());
+        return ReadinessItem.ifAny(Risk.NOT_REHEARSED, List.of(), seen.pending());
     }
 
     private Seen read(Set<Integer> brokers, String id) {
         Heartbeats heartbeats = call.heartbeats(destination);
-        Seen seen = new Seen(new HashMap<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        Seen seen = new Seen(new HashMap<>(), new ArrayList<>(), new ArrayList<>());
         for (int node : brokers) {
             RecordValue.Heartbeat heartbeat = heartbeats.byNode().get(node);
             if (heartbeat == null || !heartbeats.problem(node).isEmpty()) {
                 seen.down().add("node " + node);
-            } else if (!DaemonSupport.has(heartbeat, Capability.REHEARSAL)) {
-                seen.older().add("node " + node);
             } else {
                 seen.results().put(node, heartbeat.rehearsal());
                 if (!heartbeat.rehearsal().requestIds().contains(id)) {

@@ -21,7 +21,6 @@ import io.kmirrord.cli.rpo.SourceLimits;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
 import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.RpoOutcome;
@@ -166,9 +165,8 @@ public final class RpoSetRun extends RpoRun {
 
     /** Returns the principals that may now confirm; none if they were left unchanged. */
     private List<String> set(Parties parties, RpoPolicy.Rule rule, List<String> names) {
-        Capability capability = rule.releaseAfterMs() > 0 ? Capability.RPO_POLICY : Capability.RPO_LIMIT;
         Destination here = parties.destination().cluster();
-        parties.source().requireDaemons(capability);
+        parties.source().requireDaemons();
         SourceLimits present = parties.source().read(Quorum.ALL);
         LongFunction<Limit> limit = attempt -> new Limit(
                 attempt,
@@ -191,7 +189,7 @@ public final class RpoSetRun extends RpoRun {
             }
             present = parties.source().read(Quorum.ALL);
         }
-        parties.destination().requireDaemons(capability);
+        parties.destination().requireDaemons();
         List<String> principals = parties.destination().principals();
         enforce(
                 parties,
@@ -211,7 +209,7 @@ public final class RpoSetRun extends RpoRun {
         return limits.size() == names.size()
                 && limits.stream().allMatch(one -> one.maxMs() <= rule.maxMs())
                 && limits.stream().anyMatch(one -> one.maxMs() < rule.maxMs())
-                && parties.source().daemonProblem(Capability.RPO_POLICY).isEmpty();
+                && parties.source().daemonProblem().isEmpty();
     }
 
     /** A higher limit opens neither a leader without a confirmed time, nor one whose outage is longer still. */

@@ -26,11 +26,9 @@ import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.SourceEnd;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Resource;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.PreviewOutcome;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -80,14 +78,8 @@ public record EndDrillRun(
     }
 
     private ChangeReport end(Destination destination, Consent consent, EndDrillPlan plan, DrillRestart restart) {
-        boolean supported = !plan.stopped().isEmpty()
-                && destination
-                        .read(view -> DaemonSupport.nodesWithout(
-                                view,
-                                Capability.DRILL_END_WITHOUT_SOURCE,
-                                call.clock().millis()))
-                        .isEmpty();
-        if (supported && isSourceSilent(destination, restart)) {
+        boolean drilled = !plan.stopped().isEmpty();
+        if (drilled && isSourceSilent(destination, restart)) {
             return withoutSource(destination, consent, plan, restart);
         }
         try {
@@ -95,7 +87,7 @@ public record EndDrillRun(
                     .withNext("run `mirrorctl describe " + call.mirror() + "` until the mirror is healthy again"
                             + (plan.stopped().isEmpty() ? " or, " + failOver(restart) : ""));
         } catch (CliException e) {
-            if (!supported || !RefusalCode.SOURCE_UNREACHABLE.name().equals(e.reason())) {
+            if (!drilled || !RefusalCode.SOURCE_UNREACHABLE.name().equals(e.reason())) {
                 throw e;
             }
             return withoutSource(destination, consent, plan, restart);

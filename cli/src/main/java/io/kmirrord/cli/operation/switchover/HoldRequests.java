@@ -17,10 +17,8 @@ import io.kmirrord.cli.operation.Requests;
 import io.kmirrord.cli.operation.failback.ClusterPair;
 import io.kmirrord.cli.operation.failback.PairedCluster;
 import io.kmirrord.cli.progress.Waiter;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.DaemonSupport;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.time.Duration;
 import java.util.Collection;
@@ -142,10 +140,7 @@ public record HoldRequests(Invocation call, PairedCluster source) {
             return "the storage bridge of node " + node + " lacks the feature '" + Response.BridgeState.SWITCHOVER
                     + "'";
         }
-        return DaemonSupport.has(heartbeat, Capability.SWITCHOVER)
-                ? heartbeats.problem(node)
-                : "the daemon on node " + node + " has version " + heartbeat.daemonVersion()
-                        + ", which has no switchover";
+        return heartbeats.problem(node);
     }
 
     /**

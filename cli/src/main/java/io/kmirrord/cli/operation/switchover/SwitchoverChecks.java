@@ -7,7 +7,6 @@ import io.kmirrord.cli.operation.LiveSource;
 import io.kmirrord.cli.operation.MoveCheck;
 import io.kmirrord.cli.operation.Requests;
 import io.kmirrord.cli.operation.failback.PairedCluster;
-import io.kmirrord.statemachine.settings.Capability;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.ObstacleLines;
@@ -28,13 +27,11 @@ record SwitchoverChecks(Invocation call, PairedCluster destination, boolean conf
     record Result(
             Optional<String> problem, List<String> notes, Optional<String> transactionalIds, ObstacleLines obstacles) {}
 
-    /** Throws NO_SWITCHOVER unless the coordinator is running and serves these checks. */
+    /** Throws NO_SWITCHOVER unless the coordinator is running. */
     void requireCoordinator() {
-        destination
-                .change(state -> new LiveSource(call).unserved(state, Capability.SWITCHOVER))
-                .ifPresent(why -> {
-                    throw CliError.NO_SWITCHOVER.with(call.mirror(), why.text());
-                });
+        destination.change(state -> new LiveSource(call).unserved(state)).ifPresent(why -> {
+            throw CliError.NO_SWITCHOVER.with(call.mirror(), why.text());
+        });
     }
 
     /**

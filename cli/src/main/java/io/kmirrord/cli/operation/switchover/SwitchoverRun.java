@@ -81,8 +81,8 @@ public final class SwitchoverRun {
     /** The notes that are from the coordinator. */
     private final Set<String> compared = new LinkedHashSet<>();
 
-    private final Map<String, String> details = new TreeMap<>(Map.of(
-            TO_RESTART, "unknown (the switchover is already committed, or the coordinator is older than 0.4.0)"));
+    private final Map<String, String> details =
+            new TreeMap<>(Map.of(TO_RESTART, "unknown (the switchover is already committed)"));
     private final Map<ChangeReport.Shortfall, String> shortfalls = new TreeMap<>();
     private List<MoveFinding> findings = List.of();
     private @Nullable Figure loss;

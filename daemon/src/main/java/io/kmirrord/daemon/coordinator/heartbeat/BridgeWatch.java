@@ -2,13 +2,10 @@
 package io.kmirrord.daemon.coordinator.heartbeat;
 
 import io.kmirrord.bridge.client.BridgeClient;
-import io.kmirrord.bridge.wire.BridgeException;
-import io.kmirrord.bridge.wire.Frames;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.statemachine.view.BridgeCondition;
-import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -26,9 +23,6 @@ final class BridgeWatch {
     private boolean polling;
     private boolean warned;
 
-    /** Whether the bridge does not support the request. Only a restart of the broker changes this. */
-    private boolean unsupported;
-
     BridgeWatch(EventQueue queue, BridgeClient bridge) {
         this.queue = queue;
         this.bridge = bridge;
@@ -40,19 +34,14 @@ final class BridgeWatch {
 
     /** Sends a request, unless one is in flight. */
     void poll(boolean linked) {
-        unsupported &= linked;
-        if (!linked || unsupported) {
+        if (!linked) {
             state = Response.BridgeState.UNKNOWN;
         } else if (!polling) {
             polling = true;
             queue.then(bridge.send(REQUEST, Response.BridgeState.class), (result, problem) -> {
                 polling = false;
                 state = result == null ? Response.BridgeState.UNKNOWN : result;
-                if (problem != null
-                        && Problems.unwrap(problem) instanceof BridgeException rejection
-                        && Frames.isUnknown(REQUEST, rejection)) {
-                    unsupported = true;
-                } else if (problem != null && !warned) {
+                if (problem != null && !warned) {
                     LOG.info(
                             "cannot read the storage bridge's hook failures and disks; retrying: {}",
                             problem.getMessage());
@@ -63,8 +52,9 @@ final class BridgeWatch {
     }
 
     /** Returns the part of a state that the heartbeat carries. Pure. */
-    static BridgeCondition condition(Response.BridgeState state) {
+    static BridgeCondition condition(String version, Response.BridgeState state) {
         return new BridgeCondition(
+                version,
                 state.hooks().stream()
                         .filter(hook -> hook.ageMs() < RECENT_MS)
                         .map(Response.HookCount::hook)

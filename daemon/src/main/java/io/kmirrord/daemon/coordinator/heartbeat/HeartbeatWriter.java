@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.view.HeldTopics;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Rehearsal;
+import io.kmirrord.statemachine.view.Releases;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.Health;
@@ -47,6 +48,28 @@ public final class HeartbeatWriter {
     /** Readers reject a count that is a day ahead of its record's timestamp, as after a clock was set back. */
     private static final Duration MOST_AHEAD = Duration.ofHours(23);
 
+    /** The mirrorctl and the daemons of 0.7.0 use a feature only if the heartbeats list it. */
+    private static final List<String> FEATURES = List.of(
+            "AclWriteScope",
+            "BrokerSettings",
+            "ConsistentFailover",
+            "MarkItem",
+            "OffsetGap",
+            "PermissionCheck",
+            "ProgressSnapshots",
+            "PromotionCheck",
+            "ReadinessRequest",
+            "Rehearsal",
+            "RpoLimit",
+            "RpoPolicy",
+            "ScopedFailover",
+            "StandbyAlert",
+            "SurveyRequest",
+            "SwitchoverCheck",
+            "TieredStorage",
+            "UnmarkedStops",
+            "WriteCheck");
+
     private final EventQueue queue;
     private final BridgeClient bridge;
     private final StateTopic topic;
@@ -58,17 +81,16 @@ public final class HeartbeatWriter {
     private final Supplier<List<HeldTopics>> holds;
     private final Supplier<List<String>> moved;
     private final Supplier<Rehearsal> rehearsal;
-    private final ServedRequests requests;
     private final Duration interval;
     private final LongSupplier nowMs;
     private long beat;
     private long lastMs;
     private boolean linked;
     private String bridgeProblem = "";
+    private String bridgeVersion = "";
     private List<FencedTopic> reported = List.of();
     private List<HeldTopics> held = List.of();
     private List<String> clients = List.of();
-    private List<String> served = List.of();
     private final BridgeWatch watch;
     private BridgeCondition condition = BridgeCondition.NONE;
     private Rehearsal rehearsed = Rehearsal.NONE;
@@ -88,7 +110,6 @@ public final class HeartbeatWriter {
      * @param holds see {@link HoldWatch}; a change is written immediately
      * @param moved the same
      * @param rehearsal the same
-     * @param consistent queries whether the bridge supports a consistent failover; does not block
      * @param interval at most {@link #INTERVAL}
      * @param nowMs wall clock
      */
@@ -104,7 +125,6 @@ public final class HeartbeatWriter {
             Supplier<List<HeldTopics>> holds,
             Supplier<List<String>> moved,
             Supplier<Rehearsal> rehearsal,
-            Supplier<CompletableFuture<Boolean>> consistent,
             Duration interval,
             LongSupplier nowMs) {
         this.queue = queue;
@@ -119,7 +139,6 @@ public final class HeartbeatWriter {
         this.moved = moved;
         this.rehearsal = rehearsal;
         this.watch = new BridgeWatch(queue, bridge);
-        this.requests = new ServedRequests(queue, consistent);
         this.interval = interval;
         this.nowMs = nowMs;
         this.lastMs = Long.MIN_VALUE;
@@ -183,6 +202,16 @@ public final class HeartbeatWriter {
         boolean now = hello != null && hello.adapter() != null && hello.fenceInstalled();
         // Kept while the broker is down: coordinators decide by it whether new topics may start without this broker.
         if (hello != null) {
+            if (!bridgeVersion.equals(hello.bridgeVersion())
+                    && Releases.isBefore(hello.bridgeVersion(), Releases.OLDEST)) {
+                // The daemon continues, because without it no failover could reach this node.
+                LOG.error(
+                        "storage bridge {} of node {} is too old for this daemon, so mirrorctl rejects most commands; upgrade to {} first",
+                        hello.bridgeVersion(),
+                        self.nodeId(),
+                        Releases.OLDEST);
+            }
+            bridgeVersion = hello.bridgeVersion();
             bridgeProblem = hello.adapter() != null
                     ? ""
                     : "its storage bridge is not linked with Kafka " + hello.brokerVersion()
@@ -190,7 +219,6 @@ public final class HeartbeatWriter {
                             + " fail them over; stop broker " + self.nodeId()
                             + " until it has a bridge that supports this version";
         }
-        requests.connection(now ? hello : null);
         long time = nowMs.getAsLong();
         // Also when the wall clock was set back.
         boolean due = lastMs == Long.MIN_VALUE || time - lastMs >= interval.toMillis() || time < lastMs;
@@ -205,9 +233,8 @@ public final class HeartbeatWriter {
                         || !reported.equals(forgotten.get())
                         || !held.equals(holds.get())
                         || !clients.equals(moved.get())
-                        || !condition.equals(BridgeWatch.condition(watch.state()))
-                        || !rehearsed.equals(rehearsal.get())
-                        || !served.equals(requests.types()))) {
+                        || !condition.equals(BridgeWatch.condition(bridgeVersion, watch.state()))
+                        || !rehearsed.equals(rehearsal.get()))) {
             watch.poll(hello != null && hello.adapter() != null);
             write(now, time);
         }
@@ -249,8 +276,7 @@ public final class HeartbeatWriter {
         held = holds.get();
         clients = moved.get();
         rehearsed = rehearsal.get();
-        condition = BridgeWatch.condition(watch.state());
-        served = requests.types();
+        condition = BridgeWatch.condition(bridgeVersion, watch.state());
         lastMs = time;
         beat = Math.max(beat + 1, time);
         writing = true;
@@ -266,7 +292,7 @@ public final class HeartbeatWriter {
                         time,
                         bridgeProblem,
                         self.addresses().entries(),
-                        served,
+                        FEATURES,
                         coordinated.get(),
                         reported,
                         held,

@@ -105,7 +105,7 @@ final class ConfigNotes {
         return topic(
                 topic,
                 SyncReason.REMOTE_STORAGE,
-                "the topic has remote.storage.enable=true on the destination, and some daemon or storage bridge is too"
+                "the topic has remote.storage.enable=true on the destination, and some storage bridge is too"
                         + " old for that: its partitions become FAILED. Upgrade all nodes, or stop the topic");
     }
 

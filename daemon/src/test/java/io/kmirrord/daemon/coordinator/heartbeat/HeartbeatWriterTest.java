@@ -16,13 +16,10 @@ import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.testkit.process.Poll;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +33,6 @@ final class HeartbeatWriterTest {
     private final FakeStateTopic ofStates = new FakeStateTopic();
     private final EventQueue queue = new EventQueue("kmirrord-coordinator");
     private final AtomicLong clock = new AtomicLong(1_000_000);
-    private final List<CompletableFuture<Boolean>> queries = new CopyOnWriteArrayList<>();
 
     @AfterEach
     void close() {
@@ -56,22 +52,9 @@ final class HeartbeatWriterTest {
                         List::of,
                         List::of,
                         () -> rehearsal,
-                        this::query,
                         HeartbeatWriter.INTERVAL,
                         clock::get)
                 .start();
-    }
-
-    private CompletableFuture<Boolean> query() {
-        CompletableFuture<Boolean> result = new CompletableFuture<>();
-        queries.add(result);
-        return result;
-    }
-
-    private CompletableFuture<Boolean> awaitQuery(int number) {
-        assertThat(Poll.until(Duration.ofSeconds(10), () -> queries.size() == number))
-                .isTrue();
-        return queries.get(number - 1);
     }
 
     private void awaitBeat(Predicate<RecordValue.Heartbeat> wanted) {
@@ -89,24 +72,15 @@ final class HeartbeatWriterTest {
     }
 
     @Test
-    void aConsistentFailoverIsListedOnlyWhileTheConnectedBridgeSupportsIt() {
-        Predicate<RecordValue.Heartbeat> listed = beat -> beat.requests().contains("ConsistentFailover");
-        bridge.hello(hello("4.4", true));
+    void anUnsupportedBridgeIsReportedAndStaysLinkedForAFailover() {
+        bridge.hello(new Response.Hello(
+                1, "0.6.0", "4.4.0", "cluster", 3, Set.of(Response.Role.BROKER), "4.4", List.of(), false, true));
         start();
-        awaitBeat(listed.negate().and(beat -> beat.requests().contains("SurveyRequest")));
-        awaitQuery(1).completeExceptionally(new IOException("no response"));
-        awaitQuery(2).complete(true);
-        awaitBeat(listed);
-
+        awaitBeat(beat -> beat.bridge().version().equals("0.6.0")
+                && beat.bridgeLinked()
+                && beat.problem().isEmpty());
         bridge.hello(hello("4.4", true));
-        awaitBeat(listed.negate().and(beat -> beat.requests().contains("TieredStorage")));
-        awaitQuery(3).complete(false);
-        awaitBeat(beat -> !beat.requests().contains("TieredStorage"));
-        for (int i = 0; i < 2; i++) {
-            long later = clock.addAndGet(HeartbeatWriter.INTERVAL.toMillis());
-            awaitBeat(listed.negate().and(beat -> beat.atMs() == later));
-        }
-        assertThat(queries).hasSize(3);
+        awaitBeat(beat -> beat.bridge().version().equals("1.0"));
     }
 
     @Test

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.sync.configs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kmirrord.daemon.coordinator.States;
 import io.kmirrord.daemon.fake.FakeConfigs;
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.daemon.fake.RecordedStates;
@@ -300,7 +301,7 @@ final class ConfigSyncTest {
 
     @Test
     void remoteStorageOnTheDestinationIsRecordedAndClearedRegardlessOfTheSource() {
-        topic.put(new RecordKey.Heartbeat(2), new RecordValue.Heartbeat(1, "old", "1.0", true, clock.get(), ""));
+        topic.put(new RecordKey.Heartbeat(2), States.withoutTieredStorage(clock.get()));
         source.fail(new IllegalStateException("no source"));
         here.set("a", "remote.storage.enable", "true");
         assertThatThrownBy(this::round).hasMessageContaining("no source");
