@@ -51,11 +51,11 @@ final class TruncationObstacles {
     private static Obstacle unknown(Throwable failure) {
         Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
         // Only Kafka itself interprets the query as a topic name.
-        boolean older = cause instanceof InvalidTopicException || cause instanceof TopicAuthorizationException;
+        boolean withoutBridge = cause instanceof InvalidTopicException || cause instanceof TopicAuthorizationException;
         return new Obstacle(
                 Obstacle.Kind.UNKNOWN,
-                older
-                        ? "the check needs storage bridge 0.5.0 or later on every broker"
+                withoutBridge
+                        ? "the check needs the storage bridge on every broker"
                         : String.valueOf(cause.getMessage()));
     }
 }

@@ -26,7 +26,7 @@ public record VerifiedPartition(
                 && pass.problem().isEmpty()
                 && pass.differing() == 0
                 && pass.lacksKeys()) {
-            return "a daemon of 0.4.0 or earlier did not compare the keys; upgrade it and verify again";
+            return "a daemon of 0.4.0 or earlier did not compare the keys; verify again";
         }
         return pass == null || pass.problem().isEmpty() ? blocker : pass.problem();
     }

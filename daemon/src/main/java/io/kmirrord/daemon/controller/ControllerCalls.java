@@ -87,7 +87,7 @@ public final class ControllerCalls {
         return calls.send(request, Response.Written.class);
     }
 
-    /** Fails as {@link #createTopic} would, and creates nothing. UNSUPPORTED_VERSION for a bridge of an earlier release. */
+    /** Fails as {@link #createTopic} would, and creates nothing.  */
     public CompletableFuture<Response.Written> validateTopic(Request.CreateTopic request) {
         return calls.send(new Request.ValidateTopic(request), Response.Written.class);
     }
@@ -119,11 +119,6 @@ public final class ControllerCalls {
     /** Writes an RPO limit, given in its stored form. */
     public CompletableFuture<Response.Written> putRpoLimit(String limit, List<UUID> topicIds) {
         return calls.send(new Request.PutRpoLimit(limit, topicIds), Response.Written.class);
-    }
-
-    /** Fails unless the local bridge and the controller's support the terms of RPO limits. Writes nothing. */
-    public CompletableFuture<Response.Written> checkRpoTerms() {
-        return calls.send(new Request.PutRpoTimes(0, List.of()), Response.Written.class);
     }
 
     /** Returns the RPO limits as the local broker sees them. */
@@ -164,7 +159,7 @@ public final class ControllerCalls {
                         new Obstacle(Obstacle.Kind.UNKNOWN, Problems.text(Problems.unwrap(problem)))));
     }
 
-    /** Places, renews or removes the hold of a drill. A bridge before 0.6.0 rejects it. */
+    /** Places, renews or removes the hold of a drill.  */
     public CompletableFuture<Response.Written> holdCompaction(Request.HoldCompaction request) {
         return calls.send(request, Response.Written.class);
     }

@@ -4,7 +4,6 @@ package io.kmirrord.daemon.controller;
 import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
-import io.kmirrord.bridge.wire.Frames;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.protocol.Backoff;
@@ -90,7 +89,7 @@ final class RepeatedCalls {
                         .execute(() -> attempt(request, form, deadlineNs, number + 1, outcome));
             } else {
                 ended();
-                outcome.completeExceptionally(explained(request, problem));
+                outcome.completeExceptionally(problem);
             }
         });
     }
@@ -108,14 +107,5 @@ final class RepeatedCalls {
                 || (refusal.code() == ErrorCode.NOT_MONOTONIC
                         && request instanceof Request.AdvanceFence
                         && number < CHECKS);
-    }
-
-    private static Throwable explained(Request request, Throwable problem) {
-        return problem instanceof BridgeException refusal && Frames.isUnknown(request, refusal)
-                ? new BridgeException(
-                        ErrorCode.UNSUPPORTED_VERSION,
-                        "this node runs the storage bridge of an earlier release; restart the Kafka node to load the"
-                                + " installed one")
-                : problem;
     }
 }

@@ -103,7 +103,7 @@ public final class LimitWatch implements AutoCloseable {
         }
         queue.then(bridge.send(new Request.ProduceTimes(), Response.ProduceTimes.class), (times, problem) -> {
             if (times == null) {
-                // An older bridge, or none at the moment. Without statistics nothing is limited.
+                // There is no bridge at the moment. Without statistics nothing is limited.
                 LOG.debug("the times of produce requests are not known", problem);
             }
             follow(times);

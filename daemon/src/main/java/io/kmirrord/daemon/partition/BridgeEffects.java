@@ -8,7 +8,6 @@ import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Fence;
-import io.kmirrord.bridge.wire.Frames;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
@@ -151,18 +150,14 @@ final class BridgeEffects {
      * Returns why compaction prevents a truncation; empty if it does not. Fails if the truncation has to wait. Only this check finds
      * rebuilt replicas, so a compacted log also waits for an in-sync replica that is unreachable.
      */
-    CompletableFuture<String> compaction(MirrorPartition partition, long offset, long contactMs, CutContent content) {
+    CompletableFuture<String> compaction(MirrorPartition partition, long offset, long contactMs) {
         Request request =
                 new Request.CheckTruncations(List.of(partition.bridgeId().truncatedTo(offset)));
         return bridge.send(request, Response.Obstacles.class)
                 .thenApply(response -> response.obstacles().get(0).writtenAfter(contactMs))
                 .thenCompose(found -> found.kind() == Obstacle.Kind.UNKNOWN
                         ? describeLight(partition.bridgeId()).thenApply(log -> reason(found, log.compacted()))
-                        : CompletableFuture.completedFuture(reason(found, found.kind() == Obstacle.Kind.WAITS)))
-                .exceptionallyCompose(problem -> Problems.unwrap(problem) instanceof BridgeException rejected
-                                && Frames.isUnknown(request, rejected)
-                        ? describeLight(partition.bridgeId()).thenApply(log -> assumedCompaction(log, offset, content))
-                        : CompletableFuture.failedFuture(problem));
+                        : CompletableFuture.completedFuture(reason(found, found.kind() == Obstacle.Kind.WAITS)));
     }
 
     private static String reason(Obstacle found, boolean waits) {
@@ -171,19 +166,6 @@ final class BridgeEffects {
                     FailureCode.REPLICAS_LAG, "the partition cannot be truncated yet: " + found.reason()));
         }
         return found.kind() == Obstacle.Kind.FROM_SCRATCH ? found.reason() : "";
-    }
-
-    /** A bridge before 0.5.0 knows only the leader's cleaner. */
-    private static String assumedCompaction(Response.PartitionDescription log, long offset, CutContent content) {
-        if (!log.compacted() || offset >= log.logEndOffset()) {
-            return "";
-        }
-        if (log.replicas().size() > 1) {
-            return "the leader needs storage bridge 0.5.0 or later to check the log cleaners of its followers";
-        }
-        return content.reopensTransaction() && log.cleanerCheckpoint() > log.logStartOffset()
-                ? "it removes a transaction marker that the log cleaner may have acted on"
-                : "";
     }
 
     /**
@@ -300,18 +282,10 @@ final class BridgeEffects {
                 .thenApply(awaited -> new Event.OpenAborted(id));
     }
 
-    /** Writes the two marks of an offset gap. With an older bridge it fails, and the partition stays fenced. */
+    /** Writes the two marks of an offset gap.  */
     CompletableFuture<Event> putGap(MirrorPartition partition, EffectId id, long gap) {
         Request request = new Request.MarkGap(partition.ref(id), partition.bridgeId(), id.leaderEpoch(), gap);
         return bridge.send(request, Response.Marks.class)
-                .exceptionallyCompose(problem -> CompletableFuture.failedFuture(
-                        Problems.unwrap(problem) instanceof BridgeException rejected
-                                        && Frames.isUnknown(request, rejected)
-                                ? new EffectFailure(
-                                        FailureCode.BRIDGE_REFUSED,
-                                        "an offset gap of " + gap
-                                                + " needs storage bridge 0.4.0 or later; upgrade it, or repeat the failover with --offset-gap 0")
-                                : problem))
                 .thenCompose(marks -> await(partition, id, marks.last() + 1)
                         .thenApply(awaited -> new Event.MarkPut(id, marks.last(), marks.gap())));
     }

@@ -14,7 +14,6 @@ final class CutContent {
     private long markers;
 
     private int markerBlock = -1;
-    private boolean reopensTransaction;
 
     private long unused;
     /** The offset after the last batch if that was a mark, else -1. */
@@ -38,8 +37,6 @@ final class CutContent {
             markerBlock = block;
         }
         if (batch.isControl()) {
-            // No transaction is open at a mark, so later markers end transactions that started after it.
-            reopensTransaction |= batch.producerId() >= 0 && ownRecords == 0;
             markers += batch.recordCount();
             if (mark) {
                 // A stop starts a new block of epochs, so it wrote every marker of that block before its mark.
@@ -66,10 +63,5 @@ final class CutContent {
     /** Returns the number of offsets that stops took: {@link #ownRecords} and offset gaps. */
     long ownOffsets() {
         return ownRecords + unused;
-    }
-
-    /** Returns whether it has the marker of a transaction that may have started below the truncation offset. */
-    boolean reopensTransaction() {
-        return reopensTransaction;
     }
 }

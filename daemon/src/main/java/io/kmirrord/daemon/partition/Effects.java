@@ -240,7 +240,7 @@ final class Effects {
     private CompletableFuture<Event> measure(
             MirrorPartition partition, Effect.MeasureCut effect, long sparedBelow, Cancellation cancellation) {
         return salvage.measure(partition, Math.max(effect.fromOffset(), sparedBelow), cancellation)
-                .thenCompose(content -> local.compaction(partition, effect.fromOffset(), effect.contactMs(), content)
+                .thenCompose(content -> local.compaction(partition, effect.fromOffset(), effect.contactMs())
                         .thenCombine(
                                 effect.withoutSource()
                                         ? CompletableFuture.completedFuture(0)

@@ -2,8 +2,6 @@
 package io.kmirrord.daemon.rehearsal;
 
 import io.kmirrord.bridge.client.BridgeClient;
-import io.kmirrord.bridge.wire.BridgeException;
-import io.kmirrord.bridge.wire.Frames;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.config.DestinationConfig;
@@ -28,12 +26,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.AuthenticationException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Carries out one rehearsal. Brokers and controllers that Kafka reports as down are left out. For one thread; blocks. */
 record FailoverPath(DestinationConfig destination, int nodeId, BridgeClient bridge) {
-    private static final Logger LOG = LoggerFactory.getLogger(FailoverPath.class);
 
     /** @param salvaging the mirrors whose failover can truncate */
     List<Failed> rehearse(List<String> salvaging) {
@@ -105,14 +100,10 @@ record FailoverPath(DestinationConfig destination, int nodeId, BridgeClient brid
         try {
             return Optional.of(Calls.await(() -> bridge.send(request, form)));
         } catch (NoAnswerException e) {
-            if (e.reason() instanceof BridgeException refusal && Frames.isUnknown(request, refusal)) {
-                LOG.debug("a storage bridge of an earlier release cannot rehearse {}", request);
-            } else {
-                failures.add(new Failed(
-                        RehearsalReason.CONTROLLER_UNUSABLE,
-                        "active",
-                        "a request to the controller failed: " + e.getMessage()));
-            }
+            failures.add(new Failed(
+                    RehearsalReason.CONTROLLER_UNUSABLE,
+                    "active",
+                    "a request to the controller failed: " + e.getMessage()));
             return Optional.empty();
         }
     }

@@ -285,16 +285,6 @@ public final class RpoDestination implements StateTopic.Listener, AutoCloseable 
         return sources.open(mirror, MirrorSettings.parse(definition.config()).source(), definition.sourceClusterId());
     }
 
-    /** @throws IllegalArgumentException if the broker would not recognize the principal on the next connection */
-    static String principal(int broker, byte[] response) {
-        String principal = Confirmations.Receipt.parse(response).principal();
-        Limit.ownerOfSession(principal).ifPresent(owner -> {
-            throw new IllegalArgumentException("source broker " + broker + " cannot recognize " + owner
-                    + " across OAuth sessions; upgrade its storage bridge to 0.7.0 or later");
-        });
-        return principal;
-    }
-
     private Optional<RecordValue.Outcome> probe(String mirror, Optional<RecordValue.Mirror> definition) {
         byte[] request = new Confirmations(mirror, parts.topic().clusterId(), List.of()).toBytes();
         try (SourceConnection source =
@@ -306,7 +296,7 @@ public final class RpoDestination implements StateTopic.Listener, AutoCloseable 
                 byte[] response = Calls.await(() -> source.client().exchange(broker, Confirmations.TAG, request))
                         .orElseThrow(() -> new IllegalArgumentException(
                                 "source broker " + broker + " has no storage bridge that supports RPO limits"));
-                principals.add(principal(broker, response));
+                principals.add(Confirmations.Receipt.parse(response).principal());
             }
             return parts.done(new RpoOutcome.Probed(principals).details());
         } catch (ProfileException | SettingsException | IllegalArgumentException | NoAnswerException e) {

@@ -108,9 +108,6 @@ public final class RpoSource {
     /** Returns the metadata offset of the last write. */
     private long put(RpoRequest request) {
         Limit limit = Limit.parse(request.limit());
-        if (limit.terms().pending() || limit.terms().releaseAfterMs() > 0) {
-            requireTerms();
-        }
         Map<String, List<UUID>> values =
                 limit.isEnforced() && limit.principals().isEmpty()
                         ? keepingPrincipals(limit, request.topicIds())
@@ -120,17 +117,6 @@ public final class RpoSource {
                         .metadataOffset())
                 .max()
                 .orElse(0);
-    }
-
-    private void requireTerms() {
-        try {
-            Calls.await(bridge::checkRpoTerms);
-        } catch (NoAnswerException e) {
-            throw new IllegalArgumentException(
-                    "this limit needs a storage bridge of 0.4.0 or later on every broker and controller: "
-                            + e.getMessage(),
-                    e);
-        }
     }
 
     /** While the link is down, the destination cannot learn its principals. */

@@ -4,7 +4,6 @@ package io.kmirrord.daemon.source;
 import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
-import io.kmirrord.bridge.wire.Frames;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
@@ -38,15 +37,10 @@ public final class BridgeReads {
                                 : CompletableFuture.failedFuture(problem));
     }
 
-    /** Sends DESCRIBE_LIGHT, or DESCRIBE to a bridge before 0.6.0. */
+    /** Sends DESCRIBE_LIGHT. */
     public static CompletableFuture<Response.Description> describeLight(
             BridgeClient bridge, List<TopicIdPartition> partitions) {
-        Request light = new Request.DescribeLight(partitions);
-        return retried(() -> bridge.send(light, Response.Description.class)
-                .exceptionallyCompose(problem -> Problems.unwrap(problem) instanceof BridgeException rejected
-                                && Frames.isUnknown(light, rejected)
-                        ? bridge.send(new Request.Describe(partitions), Response.Description.class)
-                        : CompletableFuture.failedFuture(problem)));
+        return retried(() -> bridge.send(new Request.DescribeLight(partitions), Response.Description.class));
     }
 
     /** Returns whether a failure is the bridge's rejection with a code. */

@@ -2,8 +2,6 @@
 package io.kmirrord.daemon.writable;
 
 import io.kmirrord.bridge.client.BridgeClient;
-import io.kmirrord.bridge.wire.BridgeException;
-import io.kmirrord.bridge.wire.Frames;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
@@ -44,12 +42,10 @@ public record WriteChecks(BridgeClient bridge, LongSupplier nowMs) {
         try {
             BrokerState broker = new BrokerState(
                     Calls.await(() -> ChunkedDescribe.withoutEpochs(bridge, List.copyOf(ends.keySet()))),
-                    ifSupported(new Request.DescribeHolds(List.of()), Response.Holds.class)
-                            .map(Response.Holds::holds)
-                            .orElse(Map.of()),
-                    ifSupported(new Request.DescribeRpoLimits(), Response.RpoLimits.class)
-                            .map(Response.RpoLimits::topics)
-                            .orElse(List.of()));
+                    Calls.await(() -> bridge.send(new Request.DescribeHolds(List.of()), Response.Holds.class))
+                            .holds(),
+                    Calls.await(() -> bridge.send(new Request.DescribeRpoLimits(), Response.RpoLimits.class))
+                            .topics());
             return new RecordValue.Outcome(
                     true,
                     "checked " + Plural.of(ends.size(), "partition"),
@@ -59,18 +55,6 @@ public record WriteChecks(BridgeClient bridge, LongSupplier nowMs) {
         } catch (NoAnswerException e) {
             return new RecordValue.Outcome(
                     false, String.valueOf(e.getMessage()), request.nodeId(), nowMs.getAsLong(), Map.of());
-        }
-    }
-
-    /** A bridge that is too old to describe holds or limits does not enforce them either. */
-    private <R extends Response> Optional<R> ifSupported(Request request, Class<R> form) {
-        try {
-            return Optional.of(Calls.await(() -> bridge.send(request, form)));
-        } catch (NoAnswerException e) {
-            if (e.reason() instanceof BridgeException rejection && Frames.isUnknown(request, rejection)) {
-                return Optional.empty();
-            }
-            throw e;
         }
     }
 }

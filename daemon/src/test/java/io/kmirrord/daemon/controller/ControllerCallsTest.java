@@ -118,16 +118,8 @@ final class ControllerCallsTest {
     }
 
     @Test
-    void aBridgeOfAnEarlierReleaseIsReportedWithARemedy() {
-        // This is how a bridge responds to an unknown message type.
-        bridge.rule(request -> new BridgeException(
-                ErrorCode.INVALID_REQUEST,
-                request instanceof Request.AdvanceFence ? 19 : 20,
-                "message type is unknown"));
-        assertThat(stop(0))
-                .failsWithin(LONG)
-                .withThrowableOfType(ExecutionException.class)
-                .withMessageContaining("of an earlier release; restart the Kafka node");
+    void aRejectedCheckIsAProblemOfEveryController() {
+        bridge.rule(request -> new BridgeException(ErrorCode.INVALID_REQUEST, "rejected"));
         assertThat(calls.check(List.of(1, 2)))
                 .succeedsWithin(LONG)
                 .satisfies(problems -> assertThat(problems).containsOnlyKeys(1, 2));

@@ -50,14 +50,6 @@ final class CutContentTest {
     }
 
     @Test
-    void onlyAMarkerBeforeTheFirstMarkCanReopenATransaction() {
-        assertThat(of(marker(STOP), mark(STOP)).reopensTransaction()).isTrue();
-        assertThat(of(data(3, 5), marker(3)).reopensTransaction()).isTrue();
-        assertThat(of(mark(STOP), data(STOP, 5), marker(STOP)).reopensTransaction())
-                .isFalse();
-    }
-
-    @Test
     void anOffsetGapBelongsToTheStopButCompactedOffsetsBetweenTwoStopsDoNot() {
         assertThat(of(mark(STOP), markAt(5_000, STOP)).ownOffsets()).isEqualTo(5_001);
         assertThat(of(mark(STOP), markAt(5_000, 2 * STOP)).ownOffsets()).isEqualTo(2);

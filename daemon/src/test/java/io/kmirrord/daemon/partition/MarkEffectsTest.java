@@ -30,6 +30,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class MarkEffectsTest {
+    private static final long LMO = 60;
+    private static final long OMITTED = LMO - 1;
     private static final int ATTRIBUTES = 21;
     private static final int PRODUCER_ID = 43;
     private static final EffectId ID = new EffectId(1, 1 << 20, 7);
@@ -135,19 +137,6 @@ final class MarkEffectsTest {
         responses.add(overloaded);
         assertThat(new MarkEffects(bridge, policy, Duration.ZERO).put(PARTITION, new Effect.PutMark(ID, LMO, 0)))
                 .isCompletedWithValue(new Event.MarkPut(ID, LMO));
-    }
-
-    @Test
-    void anOlderBridgeWritesNoMarkInPlaceOfAGap() {
-        configure(Map.of("unmarked.state.logs", "false"));
-        bridge.rule(request -> request instanceof Request.MarkGap
-                ? new BridgeException(ErrorCode.INVALID_REQUEST, 33, "unknown type")
-                : null);
-        assertThat(marks.put(PARTITION, new Effect.PutMark(ID, LMO, 5_000)))
-                .failsWithin(Duration.ofSeconds(10))
-                .withThrowableThat()
-                .withMessageContaining("--offset-gap 0");
-        assertThat(bridge.requests(Request.ResetMark.class)).isEmpty();
     }
 
     @Test

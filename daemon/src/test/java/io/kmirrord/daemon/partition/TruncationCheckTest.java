@@ -20,14 +20,11 @@ import org.junit.jupiter.api.Test;
 final class TruncationCheckTest {
     private static final MirrorPartition PARTITION =
             new MirrorPartition(new PartitionId("west", new UUID(1, 2), 0), "table");
-    private static final int CHECK_TRUNCATIONS = 40;
 
     private final FakeBridge bridge = new FakeBridge();
 
     private String compaction(long offset) {
-        return new BridgeEffects(bridge)
-                .compaction(PARTITION, offset, 2_000, new CutContent())
-                .join();
+        return new BridgeEffects(bridge).compaction(PARTITION, offset, 2_000).join();
     }
 
     private void unreachableReplica(boolean compacted) {
@@ -73,35 +70,5 @@ final class TruncationCheckTest {
         assertThat(compaction(5)).startsWith("a replica was rebuilt");
         bridge.obstacle(new Obstacle(Obstacle.Kind.WAITS, "it is moving"));
         assertThatThrownBy(() -> compaction(5)).hasMessageContainingAll("REPLICAS_LAG", "it is moving");
-    }
-
-    @Test
-    void anOlderBridgeCannotVouchForFollowers() {
-        List<Response.ReplicaState> replicas =
-                List.of(new Response.ReplicaState(1, 9, 0, true), new Response.ReplicaState(2, 9, 0, true));
-        Response.PartitionDescription log = new Response.PartitionDescription(
-                PARTITION.bridgeId(),
-                "table",
-                true,
-                1,
-                1,
-                0,
-                9,
-                9,
-                9,
-                List.of(),
-                replicas,
-                -1,
-                0,
-                1 << 20,
-                true,
-                false,
-                false,
-                List.of());
-        bridge.rule(request -> request instanceof Request.CheckTruncations
-                ? new BridgeException(ErrorCode.INVALID_REQUEST, CHECK_TRUNCATIONS, "unknown request")
-                : new Response.Description(1, Map.of(), List.of(log)));
-        assertThat(compaction(5)).contains("needs storage bridge 0.5.0");
-        assertThat(compaction(9)).as("nothing is truncated").isEmpty();
     }
 }

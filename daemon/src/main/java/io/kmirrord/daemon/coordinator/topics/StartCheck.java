@@ -100,7 +100,7 @@ public final class StartCheck {
         String untested = response.untested().isEmpty()
                 ? ""
                 : "the creation of " + response.untested().stored()
-                        + " was not tested, because a node runs the storage bridge of an earlier release";
+                        + " was not tested, because the start would first delete an empty topic of that name";
         return new CheckOutcome.Accepted(
                 untested, response.retention().isEmpty() ? sampledRetention() : response.retention());
     }

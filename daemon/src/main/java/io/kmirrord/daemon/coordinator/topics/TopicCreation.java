@@ -63,7 +63,7 @@ final class TopicCreation {
      * Result of {@link #validate}.
      *
      * @param failed why topics could not be created, by name
-     * @param untested topics that would be replaced, or that a storage bridge of an earlier release cannot validate
+     * @param untested topics that would be replaced
      */
     record Validation(Map<String, String> failed, Set<String> untested) {}
 
@@ -76,8 +76,7 @@ final class TopicCreation {
         Validation result = new Validation(new TreeMap<>(), new TreeSet<>());
         send(requests, controller::validateTopic).forEach((request, problem) -> {
             ErrorCode code = problem instanceof BridgeException refusal ? refusal.code() : null;
-            if (code == ErrorCode.UNSUPPORTED_VERSION
-                    || (code == ErrorCode.EXISTS && replaced.contains(request.name()))) {
+            if (code == ErrorCode.EXISTS && replaced.contains(request.name())) {
                 result.untested().add(request.name());
             } else {
                 result.failed().put(request.name(), text(request, problem));

@@ -107,12 +107,6 @@ final class StartCheckTest {
     }
 
     @Test
-    void aBridgeOfAnEarlierReleaseLeavesTheCreationUntested() {
-        rejectValidations(creation -> true, new BridgeException(ErrorCode.INVALID_REQUEST, 28, "unknown request type"));
-        assertThat(check("a").get(START_ACCEPTED)).contains("the creation of a was not tested");
-    }
-
-    @Test
     void producerIdsAreTestedWithoutPatternsToo() {
         assertThat(check()).isEqualTo(Map.of(START_ACCEPTED, ""));
         site.destination.undrained(Map.of(1, new Undrained(true, "CLUSTER_AUTHORIZATION_FAILED")));

@@ -18,7 +18,6 @@ import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -88,28 +87,6 @@ final class ControllerIT {
         assertThat(bridges.refusedByController(new Request.PutFence(UUID.randomUUID(), fence(1, Phase.PREPARING)))
                         .code())
                 .isEqualTo(ErrorCode.UNKNOWN_PARTITION);
-    }
-
-    @Test
-    void aFenceMoveMustMatchTheTopicsPartitionCountAndEpochs() throws BridgeException {
-        UUID id = UUID.randomUUID();
-        bridges.write(create(id, "moved", 2_000_000, fence(1, Phase.MIRRORING), Map.of()));
-        Fence low = new Fence("mirror", 1, Phase.STOPPING, 1 << 20, new TreeMap<>());
-        BridgeException count = bridges.refusedByController(new Request.MoveFence(id, low, 2));
-        assertThat(count.code()).isEqualTo(ErrorCode.PARTITION_COUNT);
-        assertThat(count.value()).isEqualTo(1);
-        BridgeException epoch = bridges.refusedByController(new Request.MoveFence(id, low, 1));
-        assertThat(epoch.code()).isEqualTo(ErrorCode.STOP_EPOCH_TOO_LOW);
-        assertThat(epoch.value()).isEqualTo(2_000_000);
-        Fence above = new Fence("mirror", 1, Phase.STOPPING, 1 << 21, new TreeMap<>());
-        bridges.write(new Request.MoveFence(id, above, 1));
-        bridges.write(new Request.EnsureEpoch(new MirrorRef("mirror", 1), id, Map.of(0, 1 << 21)));
-        bridges.write(new Request.MoveFence(id, new Fence("mirror", 1, Phase.STOPPED, 1 << 21, new TreeMap<>()), 1));
-        assertThat(Objects.requireNonNull(bridges.call(1, new Request.Describe(List.of()), Response.Description.class)
-                                .fences()
-                                .get(id))
-                        .phase())
-                .isEqualTo(Phase.STOPPED);
     }
 
     @Test

@@ -14,17 +14,12 @@ import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
-import io.kmirrord.testkit.mirror.BridgeJar;
-import io.kmirrord.testkit.mirror.Bridges;
-import io.kmirrord.testkit.mirror.Release;
 import io.kmirrord.testkit.security.CertificateAuthority;
 import io.kmirrord.testkit.security.ClusterSecurity;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
@@ -36,7 +31,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Truncation checks between secured brokers of the oldest Kafka version, and replicas that cannot report their cleaner's position. */
 @Tag("storage")
 final class TruncationQueryIT {
-    private static final String RELEASE_0_4 = "f10ab2653e1a76657ac8cb08bd585633b913cfc7";
     private static final Map<String, String> COMPACTED = Map.of(
             "cleanup.policy",
             "compact",
@@ -107,32 +101,20 @@ final class TruncationQueryIT {
     }
 
     @Test
-    void aReturningReplicaKeepsOnlyWhatNoCleanerCanHaveChangedAndAnOlderBridgeKeepsNothing() throws Exception {
+    void aReturningReplicaKeepsOnlyWhatNoCleanerCanHaveChanged() throws Exception {
         KafkaNode broker = bridges.kafka().node(3);
-        Path sockets = Objects.requireNonNull(bridges.socket(3).getParent());
-        MirrorTopic older = table("older");
         MirrorTopic active = table("active");
         MirrorTopic rolled = table("rolled");
-        broker.stop();
-        replaceFrom(older, 3);
-        new Bridges(Release.released(RELEASE_0_4).bridge(), sockets, Map.of())
-                .installIn(broker)
-                .start();
-        List.of(older, active, rolled).forEach(topic -> topic.awaitInSync(3));
-        older.assertReplicasEqual();
-        assertThat(bridges.refusal(1, active.truncateRequest(3, 2)))
-                .hasMessageContaining("broker 3 needs storage bridge 0.5.0");
 
         broker.stop();
         replaceFrom(active, 3);
         replaceFrom(rolled, 1);
-        new Bridges(BridgeJar.find(), sockets, Map.of()).installIn(broker).start();
+        broker.start();
         for (MirrorTopic topic : List.of(active, rolled)) {
             topic.awaitInSync(3);
             topic.assertReplicasEqual();
         }
         assertThat(Files.readAllLines(broker.logFile()))
-                .anyMatch(line -> line.contains("older-0: this replica is joining"))
                 .anyMatch(line -> line.contains("rolled-0: this replica is joining"))
                 .noneMatch(line -> line.contains("active-0: this replica is joining"));
     }

@@ -73,13 +73,7 @@ final class ClientConnection {
     /** The bridge would close the connection for a larger frame, and thereby fail the requests of all partitions. */
     private int bridgeFrameBytes = ASSUMED_FRAME_BYTES;
 
-    private FrameLimit frameLimit = FrameLimit.REQUESTED;
-
-    private enum FrameLimit {
-        REQUESTED,
-        REPORTED,
-        UNSUPPORTED
-    }
+    private boolean frameLimitAnswered;
 
     private ClientConnection(ClientConfig config, ClientLoop loop, SocketChannel channel, SelectionKey key) {
         this.config = config;
@@ -124,7 +118,7 @@ final class ClientConnection {
     }
 
     private boolean awaitsFrameLimit(Request request) {
-        return frameLimit == FrameLimit.REQUESTED
+        return !frameLimitAnswered
                 && request instanceof Request.Append append
                 && append.records().remaining() > ASSUMED_FRAME_BYTES / 2;
     }
@@ -140,10 +134,7 @@ final class ClientConnection {
                         ErrorCode.FRAME_TOO_LARGE,
                         limit,
                         Frames.nameOf(request.request) + " of " + frame.remaining() + " bytes; accepted: at most "
-                                + limit + " (max.frame.bytes)"
-                                + (frameLimit == FrameLimit.UNSUPPORTED
-                                        ? "; a higher value needs a storage bridge of 0.7.0 or later"
-                                        : ""));
+                                + limit + " (max.frame.bytes)");
             }
         } catch (BridgeException | IllegalArgumentException | ArithmeticException e) {
             request.fail(e);
@@ -227,9 +218,8 @@ final class ClientConnection {
 
     private void onAnswer(long id, Response response) throws IOException, BridgeException {
         if (id == FRAME_LIMIT_ID) {
-            frameLimit = FrameLimit.UNSUPPORTED;
+            frameLimitAnswered = true;
             if (response instanceof Response.FrameLimit reported) {
-                frameLimit = FrameLimit.REPORTED;
                 bridgeFrameBytes = reported.bytes();
             }
             return;
@@ -277,7 +267,7 @@ final class ClientConnection {
                 waiting.remove();
                 request.fail(new IOException(Frames.nameOf(request.request)
                         + " was not sent in time, because the bridge has not responded to "
-                        + (frameLimit == FrameLimit.REQUESTED ? "" : MAX_PENDING + " ") + "earlier requests"));
+                        + (frameLimitAnswered ? MAX_PENDING + " " : "") + "earlier requests"));
             }
         }
         extendForTruncations(nowNs);

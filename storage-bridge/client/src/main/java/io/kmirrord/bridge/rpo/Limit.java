@@ -112,7 +112,7 @@ public record Limit(
     }
 
     /** Returns the principal of a session that an earlier bridge reported instead of a principal; empty for any other name. */
-    public static Optional<String> ownerOfSession(String reported) {
+    private static Optional<String> ownerOfSession(String reported) {
         Matcher session = SESSION.matcher(reported);
         return session.matches() ? Optional.of(session.group(1)) : Optional.empty();
     }

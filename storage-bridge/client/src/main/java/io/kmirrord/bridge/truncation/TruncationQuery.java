@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A query for the {@link Obstacle} to a truncation, sent to a broker's listener as a topic name in DescribeConfigs, which an Admin client
- * can send. The name is invalid for Kafka, so a broker with an older bridge rejects it. Immutable.
+ * can send. The name is invalid for Kafka, so a broker without the bridge rejects it. Immutable.
  *
  * @param epoch for {@link Scope#PREPARE}, the leader epoch of the first batch to truncate; otherwise -1
  */

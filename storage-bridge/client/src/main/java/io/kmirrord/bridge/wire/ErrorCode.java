@@ -55,10 +55,7 @@ public enum ErrorCode {
     OLD_MESSAGE_FORMAT(35, Remedy.GIVE_UP),
     /** An unexpected error; the broker's log contains the stack trace. */
     INTERNAL(36, Remedy.RETRY),
-    /** The topic's partition count differs from the one that the caller expects. The value is the actual count. */
-    PARTITION_COUNT(37, Remedy.REFRESH),
-    /** A stop epoch is not above every leader epoch of the topic. The value is the highest of them. */
-    STOP_EPOCH_TOO_LOW(38, Remedy.REFRESH),
+    // 37 and 38 must not be reused.
     /** No leader epoch is left below the limit. */
     EPOCH_LIMIT(39, Remedy.GIVE_UP),
     /** The settings of the node's bridge do not let the topic be mirrored. */

@@ -76,12 +76,6 @@ public final class Frames {
         return type == null ? request.getClass().getSimpleName() : type.name();
     }
 
-    /** Returns whether a rejection means that the bridge is from an earlier release and does not know the request. */
-    public static boolean isUnknown(Request request, BridgeException refusal) {
-        MessageType<?> type = BY_FORM.get(request.getClass());
-        return refusal.code() == ErrorCode.INVALID_REQUEST && type != null && refusal.value() == type.number();
-    }
-
     private static <T> T decode(Map<Integer, MessageType<? extends T>> types, FrameHeader header, ByteBuffer body)
             throws BridgeException {
         if (header.version() < WireVersion.MIN || header.version() > WireVersion.MAX) {

@@ -35,7 +35,7 @@ public sealed interface Request {
 
     /**
      * As {@link Describe}, at a cost that does not grow with a log's history. Of the leader epochs, it has the last one and the two
-     * on either side of a stop. Of the open transactions, it has only the start offset of the oldest. Since 0.6.0.
+     * on either side of a stop. Of the open transactions, it has only the start offset of the oldest.
      */
     record DescribeLight(List<TopicIdPartition> partitions) implements Request {}
 
@@ -117,8 +117,7 @@ public sealed interface Request {
             implements Request {}
 
     /**
-     * Checks truncations on every reachable replica, and changes nothing. Any broker serves it. Bridges before 0.5.0 reject it (see
-     * {@link Frames#isUnknown}). Response: {@link Response.Obstacles}.
+     * Checks truncations on every reachable replica, and changes nothing. Any broker serves it. Response: {@link Response.Obstacles}.
      */
     record CheckTruncations(List<Truncation> truncations) implements Request {}
 
@@ -137,7 +136,7 @@ public sealed interface Request {
 
     /** Reads raw batches from a local replica of a mirror partition, starting at an offset. Response: {@link Response.Records}. */
     record Read(TopicIdPartition partition, long offset, int maxBytes) implements Request {
-        /** The size that requests only the header of the first batch. A bridge before 0.6.0 returns that batch whole. */
+        /** The size that requests only the header of the first batch. */
         public static final int HEADER_ONLY = 61;
     }
 
@@ -150,13 +149,13 @@ public sealed interface Request {
 
     /**
      * Appends a COMMIT marker for the open transactions of the named producers, and an ABORT marker for all others. Idempotent: a producer
-     * without an open transaction gets no marker. Invalidates the token. A bridge of an earlier release rejects it (see
-     * {@link Frames#isUnknown}). Response: {@link Response.Aborted}, which lists the transactions of both outcomes.
+     * without an open transaction gets no marker. Invalidates the token.
+     * Response: {@link Response.Aborted}, which lists the transactions of both outcomes.
      */
     record EndOpen(MirrorRef ref, TopicIdPartition partition, int leaderEpoch, List<Long> committedProducerIds)
             implements Request, Ordered {}
 
-    /** Returns {@link EndOpen}, or {@link AbortOpen}, which every release knows, if there is nothing to commit. */
+    /** Returns {@link EndOpen}, or {@link AbortOpen} if there is nothing to commit. */
     static Request endOpen(
             MirrorRef ref, TopicIdPartition partition, int leaderEpoch, Collection<Long> committedProducerIds) {
         return committedProducerIds.isEmpty()
@@ -168,8 +167,7 @@ public sealed interface Request {
     record ResetMark(MirrorRef ref, TopicIdPartition partition, int leaderEpoch) implements Request, Ordered {}
 
     /**
-     * As {@link ResetMark}, with a second mark {@code gap} offsets after the first. Idempotent. Bridges before 0.4.0 reject it (see
-     * {@link Frames#isUnknown}). Response: {@link Response.Marks}.
+     * As {@link ResetMark}, with a second mark {@code gap} offsets after the first. Idempotent. Response: {@link Response.Marks}.
      *
      * @param gap 1 to {@link #MAX_GAP}
      */
@@ -179,8 +177,8 @@ public sealed interface Request {
     }
 
     /**
-     * Reads the facts that determine whether a stop needs the mark, or has written one. The topic must have a fence, in any phase. Bridges
-     * before 0.4.0 reject it (see {@link Frames#isUnknown}). Response: {@link Response.StopFacts}.
+     * Reads the facts that determine whether a stop needs the mark, or has written one. The topic must have a fence, in any phase.
+     * Response: {@link Response.StopFacts}.
      *
      * @param lmo the first offset that is not mirrored
      */
@@ -206,16 +204,6 @@ public sealed interface Request {
      */
     record AdvanceFence(MirrorRef ref, UUID topicId, Phase phase, List<Integer> partitions, boolean decideStop)
             implements Request {}
-
-    /**
-     * As {@link PutFence}, but sent only by daemons of release 0.1, which compute the fence themselves. Their assumptions about the topic
-     * are checked in the same controller event that writes the fence. A mismatch fails with {@link ErrorCode#PARTITION_COUNT} or
-     * {@link ErrorCode#STOP_EPOCH_TOO_LOW}, which carry the current value. Response: {@link Response.Written}.
-     *
-     * @param fence if it has a stop epoch that the current fence lacks, that epoch must be above every leader epoch of the topic
-     * @param partitions the topic's partition count
-     */
-    record MoveFence(UUID topicId, Fence fence, int partitions) implements Request {}
 
     /**
      * Creates a topic with the source's topic id, its fence and its first leader epoch in one atomic batch. Idempotent: an existing topic
@@ -273,7 +261,7 @@ public sealed interface Request {
     /** Returns the state of the bridge itself. Response: {@link Response.BridgeState}. */
     record DescribeBridge() implements Request {}
 
-    /** Returns the bridge's {@code max.frame.bytes}. Unknown to a bridge before 0.7.0. Response: {@link Response.FrameLimit}. */
+    /** Returns the bridge's {@code max.frame.bytes}. Response: {@link Response.FrameLimit}. */
     record DescribeFrameLimit() implements Request {}
 
     /**
@@ -341,7 +329,6 @@ public sealed interface Request {
      */
     default boolean isForController() {
         return this instanceof PutFence
-                || this instanceof MoveFence
                 || this instanceof AdvanceFence
                 || this instanceof CreateTopic
                 || this instanceof ValidateTopic

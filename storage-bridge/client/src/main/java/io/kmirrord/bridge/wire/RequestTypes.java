@@ -224,16 +224,7 @@ final class RequestTypes {
                     Request.ReserveProducerIds.class,
                     (out, m) -> out.int64(m.nextProducerId()),
                     in -> new Request.ReserveProducerIds(in.int64("next producer id"))),
-            new MessageType<>(
-                    18,
-                    "MOVE_FENCE",
-                    Request.MoveFence.class,
-                    (out, m) -> {
-                        out.uuid(m.topicId());
-                        ValueFields.fence(out, m.fence());
-                        out.int32(m.partitions());
-                    },
-                    in -> new Request.MoveFence(in.uuid("topic id"), ValueFields.fence(in), in.int32("partitions"))),
+            // 18 was MOVE_FENCE, and must not be reused.
             new MessageType<>(
                     19,
                     "ADVANCE_FENCE",

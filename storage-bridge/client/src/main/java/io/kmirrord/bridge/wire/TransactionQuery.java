@@ -6,7 +6,7 @@ package io.kmirrord.bridge.wire;
  * are topic names. The response has a config {@code TOPIC-PARTITION}, true or false, for each fenced partition that the broker leads.
  */
 public final class TransactionQuery {
-    /** Invalid as a topic name, so a broker with a bridge before 0.6.0 rejects it. */
+    /** Invalid as a topic name, so a broker without the bridge rejects it. */
     public static final String RESOURCE = "kmirrord/transactions";
 
     private TransactionQuery() {}

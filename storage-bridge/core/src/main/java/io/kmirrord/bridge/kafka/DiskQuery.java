@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A leader's request for room in a follower's log directory, sent as a topic name in DescribeConfigs. The name is invalid for Kafka, so a
- * broker with an older bridge rejects it. The response has one config: the granted bytes, or the reason for the rejection. Immutable.
+ * broker without the bridge rejects it. The response has one config: the granted bytes, or the reason for the rejection. Immutable.
  *
  * @param unfetchedBytes appended under earlier grants, and not yet fetched by the follower
  * @param neededBytes of the next append

@@ -103,8 +103,6 @@ final class AuditLog {
             return partition.topicId();
         } else if (request instanceof Request.PutFence put) {
             return put.topicId();
-        } else if (request instanceof Request.MoveFence move) {
-            return move.topicId();
         } else if (request instanceof Request.AdvanceFence advance) {
             return advance.topicId();
         } else if (request instanceof Request.LimitCleaner limit) {

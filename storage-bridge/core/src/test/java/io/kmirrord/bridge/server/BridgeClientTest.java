@@ -230,21 +230,6 @@ class BridgeClientTest {
     }
 
     @Test
-    void anEarlierBridgeGetsNoFrameAboveItsDefaultLimit() throws Exception {
-        try (ScriptedServer server = new ScriptedServer();
-                BridgeClient client = BridgeClients.connect(
-                        ClientConfig.of(server.config(Duration.ZERO).socketPath(), "test"))) {
-            SocketChannel channel = server.answerHello(1);
-            client.hello().get(10, TimeUnit.SECONDS);
-            Sent sent = new Sent(client, append(0, 0, ByteBuffer.allocate(40_000_000)));
-            channel.write(
-                    Frames.encode(1, Long.MAX_VALUE, new Response.Refused(ErrorCode.INVALID_REQUEST, 48, "unknown"))
-                            .head());
-            assertThat(sent.failure()).hasMessageContaining("needs a storage bridge of 0.7.0 or later");
-        }
-    }
-
-    @Test
     void aRequestWithoutAResponseTimesOutAndTheConnectionStaysOpen() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             CountDownLatch go = new CountDownLatch(1);

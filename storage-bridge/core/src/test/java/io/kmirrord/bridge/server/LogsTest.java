@@ -124,7 +124,6 @@ class LogsTest {
                 begin(0),
                 new Request.Read(partition, 0, 0),
                 new Request.PutFence(partition.topicId(), fence),
-                new Request.MoveFence(partition.topicId(), fence, 1),
                 new Request.EnsureEpoch(fence.ref(), partition.topicId(), Map.of()))) {
             assertThat(AuditLog.topicOf(request)).isEqualTo(partition.topicId());
         }
@@ -172,7 +171,6 @@ class LogsTest {
                 new Request.ResetMark(ref, partition, 0),
                 new Request.MarkGap(ref, partition, 0, 1_000),
                 new Request.PutFence(partition.topicId(), fence),
-                new Request.MoveFence(partition.topicId(), fence, 1),
                 new Request.CreateTopic(partition.topicId(), "t", 1, (short) 1, 0, Map.of(), fence),
                 new Request.ValidateTopic(
                         new Request.CreateTopic(partition.topicId(), "t", 1, (short) 1, 0, Map.of(), fence)),

@@ -3,8 +3,6 @@ package io.kmirrord.bridge.kafka.ops;
 
 import io.kmirrord.bridge.kafka.KnownReplicas;
 import io.kmirrord.bridge.wire.BridgeException;
-import io.kmirrord.bridge.wire.ErrorCode;
-import io.kmirrord.bridge.wire.Frames;
 import io.kmirrord.bridge.wire.Request;
 import java.util.List;
 import java.util.Objects;
@@ -44,18 +42,6 @@ record AbsentReplicas(ControllerLinks controllers) {
                 leaderEpoch,
                 absent,
                 raise);
-        try {
-            controllers.askActive(request);
-        } catch (BridgeException e) {
-            if (!Frames.isUnknown(request, e)) {
-                throw e;
-            }
-            throw new BridgeException(
-                    ErrorCode.REPLICA_NOT_IN_SYNC,
-                    absent.isEmpty()
-                            ? "the controller has not recorded the replicas of " + replica.name() + " yet; retry"
-                            : "replicas " + absent + " of " + replica.name()
-                                    + " are not in sync, and the active controller's storage bridge is older than 0.5.0; restore them, or upgrade the controllers");
-        }
+        controllers.askActive(request);
     }
 }

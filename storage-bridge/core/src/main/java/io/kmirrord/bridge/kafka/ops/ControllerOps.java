@@ -34,17 +34,7 @@ final class ControllerOps {
 
     Response.Written putFence(Request.PutFence request) throws BridgeException {
         return new Response.Written(events.write(
-                "PutFence", (controller, version) -> decide(controller, request.topicId(), request.fence(), -1)));
-    }
-
-    Response.Written moveFence(Request.MoveFence request) throws BridgeException {
-        if (request.partitions() < 1) {
-            throw new BridgeException(
-                    ErrorCode.INVALID_REQUEST, request.partitions() + " partitions; accepted: 1 or more");
-        }
-        return new Response.Written(events.write(
-                "MoveFence",
-                (controller, version) -> decide(controller, request.topicId(), request.fence(), request.partitions())));
+                "PutFence", (controller, version) -> decide(controller, request.topicId(), request.fence())));
     }
 
     Response.FenceAdvanced advanceFence(Request.AdvanceFence request) throws BridgeException {
@@ -71,22 +61,14 @@ final class ControllerOps {
         return topic;
     }
 
-    /** {@code partitions} is the partition count that the caller expects, or -1 to skip that check. */
-    private List<ApiMessageAndVersion> decide(QuorumController controller, UUID topicId, Fence fence, int partitions)
+    private List<ApiMessageAndVersion> decide(QuorumController controller, UUID topicId, Fence fence)
             throws BridgeException {
         ControllerMembers.TopicState topic = topic(controller, topicId);
         Fence present = FenceRecords.read(members, controller, topicId);
-        if (partitions >= 0) {
-            FenceRules.checkCount(topic.name(), topic.partitions(), partitions);
-        }
         if (fence.equals(present)) {
             return List.of();
         }
         FenceRules.checkFollows(present, fence, topic.partitions());
-        if (partitions >= 0 && fence.stopEpoch() >= 0 && (present == null || present.stopEpoch() < 0)) {
-            FenceRules.checkStopEpoch(
-                    fence, UsedEpochs.highest(members, controller, TopicRules.uuid(topicId), topic.partitions()));
-        }
         return records(controller, topicId, topic, present, fence);
     }
 

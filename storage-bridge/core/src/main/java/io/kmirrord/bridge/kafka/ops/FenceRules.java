@@ -86,31 +86,6 @@ final class FenceRules {
         }
     }
 
-    /**
-     * Checks the partition count that the caller of MOVE_FENCE expects. With an outdated count, partitions unknown to the caller would move
-     * to a phase that was not requested for them.
-     */
-    static void checkCount(String topic, int present, int believed) throws BridgeException {
-        if (present != believed) {
-            throw new BridgeException(
-                    ErrorCode.PARTITION_COUNT,
-                    present,
-                    "topic '" + topic + "' has a partition count of " + present + ", not " + believed
-                            + "; retry with the current count");
-        }
-    }
-
-    /** Checks that a new stop epoch starts a block above all leader epochs seen so far (hazards.md#epoch-blocks). */
-    static void checkStopEpoch(Fence next, int highestLeaderEpoch) throws BridgeException {
-        if (next.stopEpoch() <= highestLeaderEpoch) {
-            throw new BridgeException(
-                    ErrorCode.STOP_EPOCH_TOO_LOW,
-                    highestLeaderEpoch,
-                    "stop epoch of fence '" + next.toText() + "' is not above leader epoch " + highestLeaderEpoch
-                            + " of the topic; accepted: the start of a block above it");
-        }
-    }
-
     private static void checkAlone(Fence next, int partitions) throws BridgeException {
         boolean named = !next.exceptions().isEmpty();
         if (named && (next.exceptions().firstKey() < 0 || next.exceptions().lastKey() >= partitions)) {

@@ -181,7 +181,7 @@ final class FollowerGrant {
             absent("it rejected the request");
         } else if (results.isEmpty()) {
             LOG.info(
-                    "broker {} grants no disk space, which needs storage bridge 0.6.0 and CLUSTER_ACTION; mirroring ignores its floor",
+                    "broker {} grants no disk space, which needs a linked storage bridge and CLUSTER_ACTION; mirroring ignores its floor",
                     broker);
             state = State.UNSUPPORTED;
         } else if (results.get(0).matches("\\d{1,18}")) {

@@ -122,7 +122,6 @@ public final class KafkaOperations implements BridgeOperations {
         CreateTopicOp create = new CreateTopicOp(events, settings.topics());
         EnsureEpochOp epochs = new EnsureEpochOp(events, new Pacer(settings.metadataRecordsPerSecond()));
         on(map, Request.PutFence.class, controller::putFence);
-        on(map, Request.MoveFence.class, controller::moveFence);
         on(map, Request.AdvanceFence.class, controller::advanceFence);
         on(map, Request.PutHold.class, new HoldRecords(events, settings.topics(), settings.moves())::put);
         RpoRecords rpo = new RpoRecords(events, settings.topics());

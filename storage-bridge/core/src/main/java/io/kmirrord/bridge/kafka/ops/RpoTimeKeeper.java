@@ -27,7 +27,7 @@ final class RpoTimeKeeper implements ImageListener {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.gate");
     private static final long EVERY_MS = 1_000;
 
-    /** The backoff after a rejection, for example by a controller of an earlier release. */
+    /** The backoff after a rejection. */
     private static final long RETRY_MS = 10_000;
 
     private final BrokerNode node;

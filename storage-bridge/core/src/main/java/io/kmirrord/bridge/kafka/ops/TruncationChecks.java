@@ -176,7 +176,7 @@ final class TruncationChecks implements TruncationQueries.Service {
                 .toList();
     }
 
-    /** Queries brokers concurrently. {@code ifUnsupported} is the result for a broker with an older bridge. */
+    /** Queries brokers concurrently. {@code ifUnsupported} is the result for a broker without a linked bridge. */
     private void round(MetadataImage image, Map<Integer, List<Check>> byBroker, Kind ifUnsupported) {
         Map<Integer, Future<List<String>>> sent = new TreeMap<>();
         byBroker.forEach((broker, checks) -> sent.put(
@@ -188,7 +188,7 @@ final class TruncationChecks implements TruncationQueries.Service {
             List<Obstacle> results = await(broker, response, checks.size(), deadline);
             Obstacle unsupported = new Obstacle(
                     ifUnsupported,
-                    "broker " + broker + " needs storage bridge 0.5.0 or later to report its log cleaner's position");
+                    "broker " + broker + " needs a linked storage bridge to report its log cleaner's position");
             for (int i = 0; i < checks.size(); i++) {
                 checks.get(i).add(broker, results.size() == checks.size() ? results.get(i) : unsupported);
             }

@@ -145,7 +145,7 @@ final class FollowerGrantTest {
     }
 
     @Test
-    void anOlderBridgeIsNotQueriedForEachAppend() throws BridgeException {
+    void aBrokerThatGrantsNothingIsNotQueriedForEachAppend() throws BridgeException {
         respond();
         append(1);
         now = now.plusMinutes(1);
