@@ -85,8 +85,8 @@ public record OrderAdvice(String mirror, MirrorSettings settings, Collection<Str
         return suggestedOrder()
                 .map(order -> "the mirror appears to have schema or Connect offset topics, which a failover can leave"
                         + " inconsistent with their data; to let failover --consistent prevent that, run `" + config()
-                        + " --set '" + OrderSetting.KEY + "=" + order + "'` once all daemons run release 0.4.0 or later"
-                        + (isRecorded() ? "" : ", and while the source is available"));
+                        + " --set '" + OrderSetting.KEY + "=" + order + "'`"
+                        + (isRecorded() ? "" : " while the source is available"));
     }
 
     private Stream<String> named(Pattern usual) {

@@ -119,7 +119,7 @@ record OffsetGapReview(Map<String, Long> requested, List<String> earlier, List<P
                     "writable with an offset gap of " + actual + " instead of " + size(partition) + ", because "
                             + (stop.memory().touch() == Touch.UNTOUCHED
                                     ? "its replication had not started"
-                                    : "another command or an older daemon opened it"));
+                                    : "another command opened it"));
         }
         return partition.source().offset() > stop.openedAt()
                 ? Optional.of("writable from offset " + stop.openedAt() + ", but the source had reached "

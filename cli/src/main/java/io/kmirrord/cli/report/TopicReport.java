@@ -2,7 +2,6 @@
 package io.kmirrord.cli.report;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.facts.Reason;
@@ -55,12 +54,6 @@ record TopicReport(
                 Reason.ofTopic(desired, !states.isEmpty(), topic),
                 partitions,
                 Reason.isDeleted(desired, !states.isEmpty(), topic));
-    }
-
-    /** Deprecated alias of {@code desired} in JSON and YAML, which scripts of the first release read. */
-    @JsonProperty
-    String wished() {
-        return desired;
     }
 
     TopicReport onlyFailed() {

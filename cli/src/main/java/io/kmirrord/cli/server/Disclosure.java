@@ -45,7 +45,7 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
     private static final Set<String> NAMELESS = words(
             "active arrived asOf at by cause certainty cluster code commit consequence desired destination destinationClusterId effect health heldSince"
                     + " host id item job kind lastSign nextRetry notSyncedCounts number phase previousState risk severity since source sourceAwaySince"
-                    + " sourceClusterId stage standby state states status topicId trend url verb verdict version wished");
+                    + " sourceClusterId stage standby state states status topicId trend url verb verdict version ");
 
     /** Objects, topic or partition names, and arrays of them. */
     private static final Set<String> NESTED = words(

@@ -2,10 +2,8 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.cluster.Destination;
-import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.failover.SiteRun;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.SiteSelection;
@@ -15,16 +13,9 @@ import io.kmirrord.cli.request.Field;
 import io.kmirrord.cli.request.LazyState;
 import io.kmirrord.cli.request.StateChange;
 import java.util.Optional;
-import picocli.CommandLine.Option;
 
-/** Implements {@code mirrorctl failover}: a stop that can be consistent, and accepts the {@code --confirm} of earlier scripts. */
+/** Implements {@code mirrorctl failover}: a stop that can be consistent. */
 final class FailoverCommand extends DesiredStateCommand<Failover> {
-    @Option(
-            names = "--confirm",
-            paramLabel = "MIRROR",
-            description = "Deprecated: use --yes. Confirms the failover if MIRROR is the mirror's name. It does not"
-                    + " lower min.insync.replicas.")
-    private Optional<String> confirm = Optional.empty();
 
     private Optional<SiteSelection> site = Optional.empty();
 
@@ -74,28 +65,6 @@ final class FailoverCommand extends DesiredStateCommand<Failover> {
         if (site.isPresent()) {
             return runSite(site.get(), request, state);
         }
-        if (request.consistent().isEmpty()) {
-            return carryOut(request.stop(), state);
-        }
-        if (confirm.isPresent()) {
-            throw CliError.CONTRADICTION.withRemedy("use --yes instead of --confirm", "--consistent", "--confirm");
-        }
-        return super.run(request, state);
-    }
-
-    @Override
-    Consent consent() {
-        if (confirm.isEmpty()) {
-            return super.consent();
-        } else if (confirm.get().equals(mirror)) {
-            note("Warning: --confirm is deprecated and no longer lowers min.insync.replicas. Use --yes instead.");
-            return new Consent(true, context().terminal());
-        } else {
-            throw CliError.NOT_AGREED.withRemedy(
-                    "check which mirror you want to fail over, then retry with --yes instead of --confirm",
-                    arguments().has(Field.DRILL) ? DesiredStateVerb.DRILL : DesiredStateVerb.FAILOVER,
-                    mirror,
-                    "--confirm '" + confirm.get() + "' is not its name");
-        }
+        return request.consistent().isEmpty() ? carryOut(request.stop(), state) : super.run(request, state);
     }
 }

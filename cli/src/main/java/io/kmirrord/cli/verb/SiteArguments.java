@@ -53,7 +53,7 @@ final class SiteArguments {
             verb.mirror = names.get(0);
             return Optional.empty();
         }
-        for (String flag : List.of(Field.TOPICS.flag, Field.EXCLUDE.flag, Field.CONFIRM_LOSS.flag, "--confirm")) {
+        for (String flag : List.of(Field.TOPICS.flag, Field.EXCLUDE.flag, Field.CONFIRM_LOSS.flag)) {
             if (verb.spec.commandLine().getParseResult().hasMatchedOption(flag)) {
                 throw CliError.CONTRADICTION.withRemedy(
                         "name a single mirror, or remove " + flag,

@@ -46,7 +46,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -291,7 +290,6 @@ final class ConsistentFailoverTest {
                 "consistent.failover=true");
         refused(cluster, failover("--degraded"), CliError.CONTRADICTION, "--degraded");
         refused(cluster, failover("--no-wait"), CliError.CONTRADICTION, "--no-wait");
-        refused(cluster, failover("--confirm", "west"), CliError.CONTRADICTION, "--yes");
         assertThat(cluster.run("stop", "west", "--consistent").exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(cluster.run("plan", "promote", "west", "--consistent").exitCode())
                 .isEqualTo(ExitCode.USAGE);

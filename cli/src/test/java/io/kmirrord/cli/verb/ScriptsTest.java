@@ -3,26 +3,22 @@ package io.kmirrord.cli.verb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.FakeCluster.Run;
 import io.kmirrord.cli.fake.Samples;
-import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.io.Json;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Scripts that were written for the first release, which never prompted. */
+/** Commands in scripts, which have no terminal to prompt on. */
 final class ScriptsTest {
     private static final String WARNING = "proceeds without confirmation. Add --yes";
 
@@ -67,30 +63,5 @@ final class ScriptsTest {
         assertThat(cluster.run("delete", "one").err()).contains(WARNING);
         assertThat(cluster.run("delete", "two", "--yes").err()).doesNotContain("Warning");
         assertThat(cluster.state.view().mirrors()).containsExactly("west");
-    }
-
-    @Test
-    void confirmWithTheMirrorsNameReplacesThePrompt() {
-        cluster.type("anything else");
-        VerbFixture.obey(cluster, StateName.STOPPED);
-        Run run = cluster.run("failover", "west", "--degraded", "--confirm", "west");
-        assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
-        assertThat(run.err()).contains("no longer lowers min.insync.replicas").doesNotContain("Type the");
-    }
-
-    @Test
-    void confirmWithAnotherNameStopsNothing() {
-        cluster.type(null);
-        Run run = cluster.run("failover", "west", "--confirm", "east");
-        VerbFixture.refused(cluster, run, CliError.NOT_AGREED, "--confirm 'east'");
-    }
-
-    @Test
-    void wishedIsAnAliasOfDesired() throws IOException {
-        JsonNode described = Json.MAPPER.readTree(
-                cluster.run("describe", "west", "--output", "json").out());
-        assertThat(described.findValuesAsText("wished"))
-                .containsExactly("MIRRORING", "MIRRORING")
-                .isEqualTo(described.findValuesAsText("desired"));
     }
 }
