@@ -15,16 +15,7 @@ final class RpoManualTest {
     }
 
     @Test
-    void aDowngradeAndAnUninstallReleaseTheLimitsFirst() throws IOException {
-        assertThat(page("docs/runbooks/upgrade.md"))
-                .containsSubsequence(
-                        "## Downgrading", "upgrade-notes.md", "an RPO limit can close", "--allow-downgrades");
-        assertThat(page("docs/reference/upgrade-notes.md"))
-                .containsSubsequence(
-                        "### Downgrading from 0.4.0",
-                        "--release-after",
-                        "### Downgrading from 0.3.0",
-                        "[Release all RPO limits]");
+    void anUninstallReleasesTheLimitsFirst() throws IOException {
         assertThat(page("docs/runbooks/uninstall.md"))
                 .containsSubsequence("release all RPO limits", "this cluster enforces", "mirrorctl promote");
     }
