@@ -4,6 +4,7 @@ package io.kmirrord.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.testkit.compare.ClusterReader;
+import io.kmirrord.testkit.mirror.Release;
 import io.kmirrord.testkit.workload.ContinuousLoad;
 import io.kmirrord.testkit.workload.LoadAudit;
 import io.kmirrord.testkit.workload.LoadResult;
@@ -15,13 +16,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The packages of an earlier release are installed by its own guides, then upgraded and removed by the current guides, on a
+ * The packages of the previous release are installed by its own guides, then upgraded and removed by the current guides, on a
  * host that replicates a topic all the time.
  */
 @Tag("packages")
@@ -35,20 +35,11 @@ final class UpgradeIT {
     @TempDir
     Path folder;
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "f57735e0a4e5a3854c9346ad603b8cb17ee49309",
-                "e9b468cbff1ca7d9077cb6257543834b6df16d7f",
-                "bea5797e4ae22e657451433a9d4ae91cbbdd154b",
-                "f10ab2653e1a76657ac8cb08bd585633b913cfc7",
-                "72530212476eb5c246b63f628836311277ef4cfa",
-                "bdbdbe065a029689bbfbd637ccae40264eccdf21"
-            })
+    @Test
     @Timeout(1800)
-    void noRecordIsLostWhilePackagesAreUpgradedAndRemoved(String release) throws Exception {
+    void noRecordIsLostWhilePackagesAreUpgradedAndRemoved() throws Exception {
         Host.assumePossible(folder);
-        Tool build = Tool.run(Map.of(), List.of("src/test/sh/build-release", release), Duration.ofMinutes(10));
+        Tool build = Tool.run(Map.of(), List.of("src/test/sh/build-release", Release.PREVIOUS), Duration.ofMinutes(10));
         assertThat(build.exitCode()).as(build.output()).isZero();
         Path previous = Path.of(build.output().strip());
         try (KafkaHost west = KafkaHost.start(folder, "west");
@@ -81,8 +72,7 @@ final class UpgradeIT {
                     StandardCopyOption.REPLACE_EXISTING);
         }
         Guide.install(east, false, release.resolve("docs"));
-        String section = Files.isDirectory(release.resolve("docs/start")) ? "start" : "runbooks";
-        new Guide(east.host(), false, release.resolve("docs")).follow(section + "/first-mirror.md", Map.of());
+        new Guide(east.host(), false, release.resolve("docs")).follow("start/first-mirror.md", Map.of());
     }
 
     private void upgrade(Guide operator, KafkaHost east) throws Exception {

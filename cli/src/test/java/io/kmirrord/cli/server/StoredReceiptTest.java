@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A request that a released server has run must not run again when it is retried after an upgrade. */
 final class StoredReceiptTest {
     @ParameterizedTest
-    @ValueSource(strings = {"f10ab265", "72530212", "bdbdbe06"})
+    @ValueSource(strings = {"f10ab265", "72530212", "bdbdbe06", "a52cd787"})
     void theReceiptOfAReleasedServerIsFoundByItsKeyAndReadCompletely(String release) throws IOException {
         List<String> lines =
                 Files.readAllLines(Path.of("../it/src/test/resources/releases", release, "export-of-a-cluster.jsonl"));

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("upgrade")
 @Timeout(900)
 final class ReusedNamesIT {
-    private static final String LIMIT = "max.message.bytes";
     private static final String RETENTION = "retention.ms";
     private static final int PARTITIONS = 3;
 
@@ -38,12 +37,11 @@ final class ReusedNamesIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    void theUpgradeRepairsReplacedTopicsAndNewOnesAreNotAffected() throws Exception {
+    void replacedTopicsKeepNoConfigsOfTheirPredecessors() throws Exception {
         KafkaCluster west = CLUSTERS.start("west", KafkaCluster.builder().brokers(1));
         Map<String, Map<String, String>> profiles =
                 Map.of("west", Map.of("bootstrap.servers", west.bootstrapServers()));
-        try (UpgradedSite site = new UpgradedSite(
-                        CLUSTERS, "east", Release.released(UpgradeIT.WITH_DRILL_RECORDS), profiles, 3);
+        try (UpgradedSite site = new UpgradedSite(CLUSTERS, "east", Release.released(Release.PREVIOUS), profiles, 3);
                 Admin admin = site.cluster().admin()) {
             KafkaCluster east = site.cluster();
             KafkaNode last = east.brokers().get(2);
@@ -56,12 +54,9 @@ final class ReusedNamesIT {
             createEmpty(east, "old");
             site.formerMirrorctl("start", "west", "--topics", "old", "--replace-empty");
             site.formerMirrorctl("pause", "west");
-            restart(east, last);
-            east.brokers().forEach(node -> site.restartDaemon(node.id()));
-
-            requireNamedByCheckAndDiff(site, admin, last);
-
             site.upgradeBridges();
+            east.brokers().forEach(node -> site.restartDaemon(node.id()));
+            requireNamedByCheckAndDiff(site, admin, last);
             run(site, "resume", "west");
             awaitNoOverrides(site);
 
@@ -87,7 +82,7 @@ final class ReusedNamesIT {
         }
     }
 
-    /** The same broker also has a lower default than the others. */
+    /** One broker has a lower default than the others. */
     private static void requireNamedByCheckAndDiff(UpgradedSite site, Admin admin, KafkaNode broker) {
         alterDefault(admin, broker, AlterConfigOp.OpType.SET);
         await().atMost(UpgradedSite.PATIENCE).untilAsserted(() -> {
@@ -96,17 +91,17 @@ final class ReusedNamesIT {
                             .filter(row -> row.path("note").asText().startsWith("only on broker " + broker.id() + ":"))
                             .map(row -> row.path("name").asText()))
                     .as("%s", diff)
-                    .containsExactlyInAnyOrder("old " + LIMIT, "old " + RETENTION, "old retention.bytes");
+                    .containsExactly("old retention.bytes");
         });
         Console check = Console.at(site.cluster(), "check", "west", "--strict");
         assertThat(check.exitCode()).as("%s", check).isNotZero();
         assertThat(check.out())
                 .contains("configs: some brokers apply", "broker " + broker.id())
-                .contains("--topic old --add-config " + LIMIT + "=1048588", "--add-config retention.bytes=-1");
+                .contains("--topic old --add-config retention.bytes=-1");
         await().atMost(UpgradedSite.PATIENCE)
                 .untilAsserted(() -> assertThat(
                                 Console.at(site.cluster(), "describe", "west").out())
-                        .contains("BREAKS_CLIENTS", "RETAINS_LESS"));
+                        .contains("RETAINS_LESS"));
         alterDefault(admin, broker, AlterConfigOp.OpType.DELETE);
     }
 

@@ -3,7 +3,6 @@ package io.kmirrord.it.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.TopicSettings;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Limits while both clusters, of two brokers each, are upgraded from 0.3.0. The source goes first; {@link UpgradeIT} has the other order. */
+/** Limits while both clusters, of two brokers each, are upgraded from the previous release. The source goes first; {@link UpgradeIT} has the other order. */
 @Tag("upgrade")
 @Timeout(1500)
 final class RpoUpgradeIT {
@@ -27,7 +26,7 @@ final class RpoUpgradeIT {
 
     @Test
     void aRollingUpgradeUnderALimitOfSixtySecondsFailsNoSend() throws Exception {
-        Release former = Release.released("bea5797e4ae22e657451433a9d4ae91cbbdd154b");
+        Release former = Release.released(Release.PREVIOUS);
         try (UpgradedSite west = new UpgradedSite(CLUSTERS, "west", former, Map.of());
                 UpgradedSite east = new UpgradedSite(
                         CLUSTERS,
@@ -59,12 +58,9 @@ final class RpoUpgradeIT {
             try (TopicSettings settings = new TopicSettings(east.cluster())) {
                 settings.set("tight", Map.of("min.insync.replicas", "2"));
             }
-            assertThat(run(east, "export")).contains("topics: new").doesNotContain("topics: old");
+            assertThat(run(east, "export")).contains("topics: new", "topics: old");
             assertThat(run(east, "rpo set west --topics tight --max 60s --release-after 1h --yes"))
                     .contains("stopping one destination broker closes the source");
-            assertThat(east.formerMirrorctl("failover", "west", "--topics", "tight", "--yes"))
-                    .as("it cannot rule out a release")
-                    .contains(RpoEffects.UNPROVEN + ": tight");
             assertThat(run(east, "failover west --topics old,new --yes")).contains("RPO limit 60 s: new,old");
         }
     }

@@ -45,14 +45,9 @@ record StoppedMirror(UpgradedSite site, JsonNode operation) {
 
     /** Mirrors both topics from the site's source profile west, and fails them over. */
     static StoppedMirror create(KafkaCluster source, UpgradedSite site, Release former) throws IOException {
-        try (ClusterOffsets offsets = new ClusterOffsets(source.bootstrapServers())) {
-            // The upgrades from several releases share the source.
-            if (offsets.leaders(TOPICS).isEmpty()) {
-                Records.create(source, WITH_GAP, 1, 1);
-                Records.create(source, new NewTopic(STATE_LOG, 1, (short) 1).configs(Map.of("retention.ms", "-1")));
-                TOPICS.forEach(topic -> Records.write(source, topic, 1, RECORDS));
-            }
-        }
+        Records.create(source, WITH_GAP, 1, 1);
+        Records.create(source, new NewTopic(STATE_LOG, 1, (short) 1).configs(Map.of("retention.ms", "-1")));
+        TOPICS.forEach(topic -> Records.write(source, topic, 1, RECORDS));
         site.formerMirrorctl("create", NAME, "--source", "west", "--topics", String.join(",", TOPICS));
         site.formerMirrorctl("start", NAME);
         TOPICS.forEach(topic -> awaitEnd(site, topic, RECORDS));

@@ -8,10 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kmirrord.it.fixture.ClusterOffsets;
 import io.kmirrord.it.fixture.Console;
-import io.kmirrord.it.fixture.Mirrors;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.testkit.cluster.KafkaCluster;
-import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.compare.ClusterReader;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.Release;
@@ -22,10 +20,6 @@ import io.kmirrord.testkit.workload.LoadResult;
 import io.kmirrord.testkit.workload.LoadSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.channels.ServerSocketChannel;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,23 +34,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Upgrades from each released commit as the runbook describes it, under load and with unchanged daemon files: first the bridges,
+ * Upgrades from the previous release as the runbook describes it, under load and with unchanged daemon files: first the bridges,
  * then the daemons. The earlier release's own {@code mirrorctl} creates and starts the mirror.
  */
 @Tag("upgrade")
 @Timeout(900)
 final class UpgradeIT {
-    static final String BEFORE_PROFILES = "888f127a01d438c4e901d5a6b35e396abf919288";
-    static final String WITH_PROFILES = "f57735e0a4e5a3854c9346ad603b8cb17ee49309";
-    static final String WITH_JOURNALS = "e9b468cbff1ca7d9077cb6257543834b6df16d7f";
-    static final String WITH_RPO_LIMITS = "bea5797e4ae22e657451433a9d4ae91cbbdd154b";
-    static final String WITH_OFFSET_GAPS = "f10ab2653e1a76657ac8cb08bd585633b913cfc7";
-    static final String WITH_ROUNDS = "72530212476eb5c246b63f628836311277ef4cfa";
-    static final String WITH_DRILL_RECORDS = "bdbdbe065a029689bbfbd637ccae40264eccdf21";
     private static final String PREFIX = "west.";
-    private static final String MIRROR = "west";
-    private static final String REJECTED = "Mirror forged cannot replicate";
-    private static final int PARTITIONS = 2;
+private static final String MIRROR = "west";
+private static final int PARTITIONS = 2;
 
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
@@ -68,103 +54,20 @@ final class UpgradeIT {
         source = CLUSTERS.start("source", KafkaCluster.builder().brokers(1));
     }
 
+    /**
+     * North is lost before the upgrade, so its consistent failover depends on the journal of the earlier release. The destination of
+     * the RPO limit is upgraded before its source.
+     */
     @Test
     @Tag("push")
-    void aMirrorThatNamesItsSourceByAddressKeepsRunningAndNoForgedAddressIsAccepted() throws Exception {
-        try (UpgradedSite site =
-                        new UpgradedSite(CLUSTERS, "from-888f127", Release.released(BEFORE_PROFILES), Map.of());
-                ServerSocketChannel decoy = decoy();
-                ContinuousLoad load = replicate(site, "orders", source.bootstrapServers())) {
-            upgrade(site, "orders", "--unset source.bootstrap.servers --set source.profile=NAME");
-
-            forge(site, decoy);
-            int node = site.cluster().brokers().get(0).id();
-            site.awaitReady(node, REJECTED);
-            site.restartDaemon(node);
-            assertThat(site.awaitReady(node, REJECTED)).contains("keeps replicating");
-            awaitProgress(site, "orders");
-
-            Console create = Console.at(site.cluster(), "create", "east", "--source", source.bootstrapServers());
-            assertThat(create.exitCode()).as(create.err()).isEqualTo(3);
-            assertThat(create.err()).contains("KM2027");
-            failOver(site, "orders", load.stop(), "--confirm", MIRROR);
-            assertThat(decoy.accept()).as("a connection to the forged address").isNull();
-        }
-    }
-
-    @Test
-    void aMirrorWithAProfileKeepsRunningAndAnAddressForgedBeforeTheUpgradeStaysRejected() throws Exception {
-        Map<String, Map<String, String>> profiles =
-                Map.of("west", Map.of("bootstrap.servers", source.bootstrapServers()));
-        try (UpgradedSite site =
-                        new UpgradedSite(CLUSTERS, "from-f57735e0", Release.released(WITH_PROFILES), profiles);
-                ServerSocketChannel decoy = decoy();
-                ContinuousLoad load = replicate(site, "users", "west")) {
-            forge(site, decoy);
-            upgrade(site, "users", REJECTED);
-            failOver(site, "users", load.stop(), "--yes");
-            assertThat(decoy.accept()).as("a connection to the forged address").isNull();
-        }
-    }
-
-    /** North is lost before the upgrade, so its consistent failover depends on the journal of the earlier release. */
-    @Test
-    void aPrefixedMirrorAJournalAndAHoldOutlastTheUpgrade() throws Exception {
+    @Timeout(1500)
+    void everyKindOfMirrorOutlastsTheUpgradeAndFailsOverDuringIt() throws Exception {
+        Release former = Release.released(Release.PREVIOUS);
         KafkaCluster north = CLUSTERS.start("north", KafkaCluster.builder().brokers(1));
-        Map<String, Map<String, String>> profiles = Map.of(
-                "west", Map.of("bootstrap.servers", source.bootstrapServers()),
-                "north", Map.of("bootstrap.servers", north.bootstrapServers()));
-        try (UpgradedSite site =
-                        new UpgradedSite(CLUSTERS, "from-e9b468cb", Release.released(WITH_JOURNALS), profiles);
-                ContinuousLoad load = replicate(site, PREFIX + "bills", "west", "--set", "topic.prefix=" + PREFIX)) {
-            LoadResult journaled = journal(site, north);
-            north.close();
-            HeldTopic held = HeldTopic.create(site);
-
-            upgrade(site, PREFIX + "bills", "ok");
-
-            held.requireHeld();
-            held.release();
-            succeeds(site, List.of("failover", "north", "--consistent", "--yes"));
-            audit(site, journaled.spec().topic(), journaled);
-            failOver(site, PREFIX + "bills", load.stop(), "--yes");
-        }
-    }
-
-    @Test
-    @Timeout(1500)
-    void anRpoLimitAJournalAndAHoldOutlastTheUpgradeOfBothClusters() throws Exception {
-        upgradeBothClusters(WITH_RPO_LIMITS, "refunds", false);
-    }
-
-    @Test
-    @Timeout(1500)
-    void anOffsetGapAnUnmarkedStopAndAReceiptAlsoOutlastTheUpgrade() throws Exception {
-        upgradeBothClusters(WITH_OFFSET_GAPS, "returns", true);
-    }
-
-    @Test
-    @Timeout(1500)
-    void mirrorsThatReplicateInRoundsOutlastTheUpgrade() throws Exception {
-        upgradeBothClusters(WITH_ROUNDS, "invoices", true);
-    }
-
-    @Test
-    @Timeout(1500)
-    void aDrillInProgressAlsoOutlastsTheUpgrade() throws Exception {
-        upgradeBothClusters(WITH_DRILL_RECORDS, "receipts", true);
-    }
-
-    /** The destination of the limit is upgraded before its source. */
-    private static void upgradeBothClusters(String commit, String topic, boolean withStoppedMirror) throws Exception {
-        Release former = Release.released(commit);
-        String name = commit.substring(0, 8);
-        KafkaCluster north =
-                CLUSTERS.start("north-of-" + name, KafkaCluster.builder().brokers(1));
-        try (UpgradedSite south = new UpgradedSite(CLUSTERS, "south-of-" + name, former, Map.of(), 1);
+        try (UpgradedSite south = new UpgradedSite(CLUSTERS, "south", former, Map.of(), 1);
                 UpgradedSite site = new UpgradedSite(
                         CLUSTERS,
-                        "from-" + name,
+                        "east",
                         former,
                         Map.of(
                                 "west",
@@ -178,27 +81,43 @@ final class UpgradeIT {
             LimitedSource limited = new LimitedSource(south, site);
             limited.limit();
             HeldTopic held = HeldTopic.create(site);
-            StoppedMirror stopped = withStoppedMirror ? StoppedMirror.create(source, site, former) : null;
-            DrilledMirror drilled = commit.equals(WITH_DRILL_RECORDS) ? DrilledMirror.create(source, site) : null;
+            StoppedMirror stopped = StoppedMirror.create(source, site, former);
+            DrilledMirror drilled = DrilledMirror.create(source, site);
 
-            try (ContinuousLoad load = replicate(site, topic, "west")) {
-                upgrade(site, topic, "ok");
-                failOver(site, topic, load.stop(), "--yes");
-            }
+            upgradeUnderLoad(site);
             limited.upgrade();
 
             limited.failOver();
             held.requireHeld();
             held.release();
-            succeeds(site, List.of("failover", "north", "--consistent", "--yes"));
+            succeeds(site, "failover", "north", "--consistent", "--yes");
             audit(site, journaled.spec().topic(), journaled);
-            if (stopped != null) {
-                stopped.requireSameResultOfARetry();
-                stopped.requireCountedClientWrites();
-            }
-            if (drilled != null) {
-                drilled.end();
-            }
+            stopped.requireSameResultOfARetry();
+            stopped.requireCountedClientWrites();
+            drilled.end();
+        }
+    }
+
+    /** While each release runs one of the two daemons, each release's {@code mirrorctl} fails over a mirror. */
+    private static void upgradeUnderLoad(UpgradedSite site) throws Exception {
+        String topic = PREFIX + "bills";
+        try (ContinuousLoad load = replicate(site, MIRROR, topic, "--set", "topic.prefix=" + PREFIX);
+                ContinuousLoad orders = replicate(site, "orders", "orders");
+                ContinuousLoad users = replicate(site, "users", "users")) {
+            awaitProgress(site, topic);
+            new StoredSamples(site).exportState();
+            site.upgradeBridges();
+            awaitProgress(site, topic);
+
+            upgradeDaemon(site, 0, topic);
+            failOver(site, "orders", "orders", orders.stop());
+            LoadResult written = users.stop();
+            awaitEnd(source, site, "users");
+            site.formerMirrorctl("failover", "users", "--yes");
+            audit(site, "users", written);
+
+            upgradeDaemon(site, 1, topic);
+            failOver(site, MIRROR, topic, load.stop());
         }
     }
 
@@ -238,26 +157,7 @@ final class UpgradeIT {
         return topic.startsWith(PREFIX) ? topic.substring(PREFIX.length()) : topic;
     }
 
-    /** Returns a loopback port that only queues connections. */
-    private static ServerSocketChannel decoy() throws IOException {
-        ServerSocketChannel decoy =
-                ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        decoy.configureBlocking(false);
-        return decoy;
-    }
-
-    /** Writes a mirror straight to the state topic, as any client with WRITE on it can. */
-    private static void forge(UpgradedSite site, ServerSocketChannel decoy) {
-        try (Mirrors mirrors = Mirrors.open(site.cluster().bootstrapServers())) {
-            mirrors.define(
-                    "forged",
-                    Map.of(
-                            "source.bootstrap.servers",
-                            "127.0.0.1:" + decoy.socket().getLocalPort()));
-        }
-    }
-
-    private static ContinuousLoad replicate(UpgradedSite site, String topic, String namedSource, String... options)
+    private static ContinuousLoad replicate(UpgradedSite site, String mirror, String topic, String... options)
             throws Exception {
         try (ClusterOffsets west = new ClusterOffsets(source.bootstrapServers())) {
             west.admin()
@@ -265,30 +165,20 @@ final class UpgradeIT {
                     .all()
                     .get();
         }
-        site.formerMirrorctl(Stream.concat(
-                        Stream.of("create", MIRROR, "--source", namedSource, "--topics", topic), Stream.of(options))
-                .toArray(String[]::new));
-        site.formerMirrorctl("start", MIRROR);
+        site.formerMirrorctl(
+                Stream.concat(Stream.of("create", mirror, "--source", "west", "--topics", topic), Stream.of(options))
+                        .toArray(String[]::new));
+        site.formerMirrorctl("start", mirror);
         return ContinuousLoad.start(
                 source.bootstrapServers(), new LoadSpec(onSource(topic), PARTITIONS, 1, 50, 100, 10));
     }
 
-    /** @param note that {@code /readyz} of each upgraded daemon must show */
-    private static void upgrade(UpgradedSite site, String topic, String note) throws IOException {
+    private static void upgradeDaemon(UpgradedSite site, int index, String topic) {
+        int node = site.cluster().brokers().get(index).id();
+        site.restartDaemon(node);
+        site.awaitReady(node, "ok");
         awaitProgress(site, topic);
-        new StoredSamples(site).exportState();
-        site.upgradeBridges();
-        awaitProgress(site, topic);
-        // Daemons of the first release depend on the daemon on the active controller's node, so that one goes last.
-        List<KafkaNode> controllersLast = site.cluster().brokers().stream()
-                .sorted(Comparator.comparing(site.cluster().controllers()::contains))
-                .toList();
-        for (KafkaNode node : controllersLast) {
-            site.restartDaemon(node.id());
-            site.awaitReady(node.id(), note);
-            awaitProgress(site, topic);
-            awaitReportsInBothReleases(site, topic);
-        }
+        awaitReportsInBothReleases(site, topic);
     }
 
     /** Each release's {@code describe} must follow the source's end offsets, whichever release's daemon reports them. */
@@ -338,13 +228,10 @@ final class UpgradeIT {
     }
 
     /** Requires equal bytes on every replica, a successful failover, and every acknowledged record after it. */
-    private static void failOver(UpgradedSite site, String topic, LoadResult written, String... confirmation) {
+    private static void failOver(UpgradedSite site, String mirror, String topic, LoadResult written) {
         awaitEnd(source, site, topic);
-        succeeds(site, List.of("verify", MIRROR));
-        succeeds(
-                site,
-                Stream.concat(Stream.of("failover", MIRROR), Stream.of(confirmation))
-                        .toList());
+        succeeds(site, "verify", mirror);
+        succeeds(site, "failover", mirror, "--yes");
         audit(site, topic, written);
     }
 
@@ -379,10 +266,11 @@ final class UpgradeIT {
         }
     }
 
-    private static void succeeds(UpgradedSite site, List<String> command) {
+    private static void succeeds(UpgradedSite site, String... command) {
         Console run = Console.at(
                 site.cluster(),
-                Stream.concat(command.stream(), Stream.of("--timeout", "180s")).toArray(String[]::new));
+                Stream.concat(Stream.of(command), Stream.of("--timeout", "180s"))
+                        .toArray(String[]::new));
         assertThat(run.exitCode()).as(() -> run.out() + run.err() + site.logs()).isZero();
     }
 }

@@ -2,7 +2,10 @@
 package io.kmirrord.it.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.kmirrord.it.fixture.Clients;
+import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
@@ -27,8 +30,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
  * A destination that starts on an earlier release and is upgraded in place. The daemons' files have only settings that an
@@ -51,7 +58,7 @@ final class UpgradedSite implements AutoCloseable {
     private final Map<Integer, DaemonProcess> daemons = new TreeMap<>();
     private int commands;
 
-    /** @param profiles source profiles by name; none for a release that predates them */
+    /** @param profiles source profiles by name */
     UpgradedSite(Clusters clusters, String name, Release former, Map<String, Map<String, String>> profiles)
             throws IOException {
         this(clusters, name, former, profiles, 2);
@@ -92,6 +99,33 @@ final class UpgradedSite implements AutoCloseable {
 
     Path dir() {
         return dir;
+    }
+
+    /** Returns the source profile with which another site mirrors this one. */
+    Map<String, String> profile() {
+        return Map.of("bootstrap.servers", cluster.bootstrapServers());
+    }
+
+    /** Writes a file for {@code MIRRORCTL_CLUSTERS} that names two sites west and east. */
+    static Path pair(UpgradedSite west, UpgradedSite east) throws IOException {
+        return Files.write(
+                west.dir.resolve("both.properties"),
+                List.of(
+                        "west.bootstrap.servers=" + west.cluster.bootstrapServers(),
+                        "east.bootstrap.servers=" + east.cluster.bootstrapServers()));
+    }
+
+    void write(String topic, String value) throws ExecutionException, InterruptedException {
+        try (Producer<String, String> producer = Clients.idempotent(cluster.bootstrapServers())) {
+            producer.send(new ProducerRecord<>(topic, value)).get();
+        }
+    }
+
+    void awaitValues(String topic, String... values) {
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(Committed.records(cluster, topic))
+                        .map(ConsumerRecord::value)
+                        .containsExactly(values));
     }
 
     private void startDaemon(int node, Release release) {

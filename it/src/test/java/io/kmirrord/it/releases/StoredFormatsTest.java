@@ -82,6 +82,7 @@ final class StoredFormatsTest {
     private static final String FIFTH = "f10ab265";
     private static final String SIXTH = "72530212";
     private static final String SEVENTH = "bdbdbe06";
+    private static final String EIGHTH = "a52cd787";
 
     private static Path sample(String release, String file) {
         return Path.of("src/test/resources/releases", release, file).toAbsolutePath();
@@ -121,7 +122,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH})
     void stateRecords(String release) throws IOException {
         StateCodec codec = new StateCodec();
         List<String> lines = Files.readAllLines(sample(release, "state-records.tsv"));
@@ -154,7 +155,9 @@ final class StoredFormatsTest {
         SIXTH + ", export-every-type.jsonl",
         SIXTH + ", export-of-a-cluster.jsonl",
         SEVENTH + ", export-every-type.jsonl",
-        SEVENTH + ", export-of-a-cluster.jsonl"
+        SEVENTH + ", export-of-a-cluster.jsonl",
+EIGHTH + ", export-every-type.jsonl",
+EIGHTH + ", export-of-a-cluster.jsonl"
     })
     void stateExports(String release, String file) throws IOException {
         ExportFormat format = new ExportFormat();
@@ -173,7 +176,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH})
     void progressRecords(String release) throws IOException {
         ProgressCodec codec = new ProgressCodec();
         byte[] stored = Files.readAllBytes(sample(release, "progress.json"));
@@ -186,7 +189,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH})
     void fences(String release) throws IOException {
         List<String> stored = Files.readAllLines(sample(release, "fences.txt"));
         List<Fence> fences = stored.stream().map(Fence::parse).toList();
@@ -202,7 +205,7 @@ final class StoredFormatsTest {
 
     /** A failback replicates the marks that earlier stops left in the log. */
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH})
     void marks(String release) throws IOException {
         ByteBuf mark = Unpooled.wrappedBuffer(Files.readAllBytes(sample(release, "mark.bin")));
         List<BatchHeader> batches = RecordBatches.headers(mark);
@@ -214,7 +217,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH})
     void salvages(String release, @TempDir Path target) throws IOException {
         Path folder = sample(release, "salvage");
         Path data = folder.resolve("west/orders-0/17-12-2.log");
@@ -235,7 +238,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH})
+    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH})
     void holds(String release) throws IOException {
         List<String> stored = Files.readAllLines(sample(release, "holds.txt"));
         List<Hold> holds = stored.stream().map(Hold::parse).toList();
@@ -250,7 +253,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH})
+    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH})
     void cleanerLimitsAndKnownReplicas(String release) throws IOException {
         assertThat(CleanerLimit.parse(line(release, "cleaner-limit.txt")))
                 .isEqualTo(new CleanerLimit(new MirrorRef("west", 17), List.of(1_200L, 0L, 7L)));
@@ -260,7 +263,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FOURTH, FIFTH, SIXTH, SEVENTH})
+    @ValueSource(strings = {FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH})
     void rpoLimits(String release) throws IOException {
         List<String> stored = Files.readAllLines(sample(release, "rpo-limits.txt"));
         List<String> principals = List.of("User:CN=east-1,O=Shop", "User:mirror");
@@ -276,7 +279,7 @@ final class StoredFormatsTest {
 
     /** The two clusters of a limit are upgraded at different times, and a misread confirmation closes the source. */
     @ParameterizedTest
-    @ValueSource(strings = {FOURTH, FIFTH, SIXTH, SEVENTH})
+    @ValueSource(strings = {FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH})
     void rpoConfirmations(String release) throws IOException {
         byte[] request = Files.readAllBytes(sample(release, "rpo-confirmations.bin"));
         Confirmations sent = new Confirmations(
@@ -294,7 +297,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH})
+    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH, EIGHTH})
     void rpoTermsAndConfirmedTimes(String release) throws IOException {
         String stored = line(release, "rpo-terms.txt");
         assertThat(Limit.parse(stored))
@@ -308,7 +311,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH})
+    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH, EIGHTH})
     void offsetGaps(String release) throws IOException {
         Recorded stop = exportedStop(release, "clicks");
         assertThat(stop.isUnmarked()).isFalse();
@@ -319,7 +322,7 @@ final class StoredFormatsTest {
 
     /** No field says that the mark was omitted: the stored offset of the mark is below LMO. */
     @ParameterizedTest
-    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH})
+    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH, EIGHTH})
     void unmarkedStops(String release) throws IOException {
         Recorded stop = exportedStop(release, "schemas");
         assertThat(stop.isUnmarked()).isTrue();
@@ -328,7 +331,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {SIXTH, SEVENTH})
+    @ValueSource(strings = {SIXTH, SEVENTH, EIGHTH})
     void missedTruncations(String release) throws IOException {
         List<String> stored = Files.readAllLines(sample(release, "missed-truncations.txt"));
         SortedMap<Integer, KnownReplicas> partitions =
@@ -343,7 +346,7 @@ final class StoredFormatsTest {
 
     /** Bridges of different releases exchange these during a rolling upgrade. */
     @ParameterizedTest
-    @ValueSource(strings = {SIXTH, SEVENTH})
+    @ValueSource(strings = {SIXTH, SEVENTH, EIGHTH})
     void truncationQueries(String release) throws IOException {
         List<String> stored = Files.readAllLines(sample(release, "truncation-query.txt"));
         TruncationQuery query =
@@ -355,7 +358,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {SIXTH, SEVENTH})
+    @ValueSource(strings = {SIXTH, SEVENTH, EIGHTH})
     void divergenceProofs(String release) throws IOException {
         assertThat(exported(release, "export-every-type.jsonl", RecordValue.MirrorPartitionState.class))
                 .extracting(partition -> partition.state().memory().continuity())
@@ -363,7 +366,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {SIXTH, SEVENTH})
+    @ValueSource(strings = {SIXTH, SEVENTH, EIGHTH})
     void replicaOrders(String release) throws IOException {
         assertThat(exported(release, "export-every-type.jsonl", ReplicaOrder.class))
                 .containsExactly(
@@ -371,7 +374,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {SIXTH, SEVENTH})
+    @ValueSource(strings = {SIXTH, SEVENTH, EIGHTH})
     void readinessReports(String release) throws IOException {
         String stored = line(release, "readiness-item.json");
         ReadinessItem item = ReadinessCodec.decode(Map.of("acls", stored), Precaution.ACLS);
@@ -394,11 +397,12 @@ final class StoredFormatsTest {
                         4_000));
     }
 
-    @Test
-    void drillRecords() throws IOException {
-        assertThat(exported(SEVENTH, "export-every-type.jsonl", DrillEnd.class))
+    @ParameterizedTest
+@ValueSource(strings = {SEVENTH, EIGHTH})
+void drillRecords(String release) throws IOException {
+        assertThat(exported(release, "export-every-type.jsonl", DrillEnd.class))
                 .containsExactly(new DrillEnd(18, 1 << 20, true, null, 4_000));
-        assertThat(exported(SEVENTH, "export-of-a-cluster.jsonl", DrillOffsets.class))
+        assertThat(exported(release, "export-of-a-cluster.jsonl", DrillOffsets.class))
                 .flatExtracting(DrillOffsets::groups)
                 .extracting(DrillOffsets.Saved::id, DrillOffsets.Saved::offset)
                 .containsExactly(tuple("packing", 2L));
@@ -432,7 +436,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH})
+    @ValueSource(strings = {SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH})
     void mirrorDefinitions(String release) throws IOException {
         String stored = Files.readString(sample(release, "mirrors.yaml"));
         List<MirrorDefinition> mirrors = MirrorsFile.read("mirrors.yaml", stored, Set.of());

@@ -149,7 +149,7 @@ final class ProgressSearchTest {
     @Test
     void withinTheBudgetAWrongClockOfADeadDaemonCostsNoFreshness() {
         run(2, NOW - 60 * MINUTE, NOW - 40 * MINUTE, 3, true, USERS);
-        daemons.set(0, new Daemon(2, NOW - 50 * MINUTE, false));
+        daemons.set(0, new Daemon(2, NOW - 50 * MINUTE));
         assertThat(requireNonNull(read(Map.of(USERS, 3)).get(USERS)).sourceEnd())
                 .isEqualTo(NOW - 40 * MINUTE);
     }
@@ -237,7 +237,7 @@ final class ProgressSearchTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"bea5797e", "f10ab265", "72530212", "bdbdbe06"})
+    @ValueSource(strings = {"bea5797e", "f10ab265", "72530212", "bdbdbe06", "a52cd787"})
     void theSnapshotOfAReleasedDaemonIsFoundByItsHeader(String commit) throws IOException {
         Path release = Path.of("../it/src/test/resources/releases", commit);
         Headers stored =

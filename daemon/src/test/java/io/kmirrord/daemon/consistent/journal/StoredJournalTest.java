@@ -19,7 +19,7 @@ final class StoredJournalTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @ParameterizedTest
-    @ValueSource(strings = {"e9b468cb", "bea5797e", "f10ab265", "72530212", "bdbdbe06"})
+    @ValueSource(strings = {"e9b468cb", "bea5797e", "f10ab265", "72530212", "bdbdbe06", "a52cd787"})
     void everyRoundIsReadWithAllItsValues(String release) throws IOException {
         List<String[]> stored =
                 Files.readAllLines(Path.of("../it/src/test/resources/releases", release, "journal.tsv")).stream()
