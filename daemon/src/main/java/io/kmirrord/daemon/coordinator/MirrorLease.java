@@ -261,7 +261,6 @@ final class MirrorLease implements AutoCloseable {
 
     private void serve(RecordKey.Request key, DaemonRequest.CoordinatorRequest request) {
         switch (request) {
-            case DaemonRequest.PromoteRequest it -> checkPromotion(key, Promotion.check(it, calls.nowMs()));
             case DaemonRequest.PromotionCheck it -> checkPromotion(key, it);
             case DaemonRequest.SwitchoverCheck it -> checkSwitchover(key, it);
             case DaemonRequest.SyncRequest _ -> syncNow(key);

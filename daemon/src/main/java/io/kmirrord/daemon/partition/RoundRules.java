@@ -37,8 +37,6 @@ final class RoundRules {
 
     /** Returns whether a record shows that a planned move waits for the source's last records, or soon will. */
     static boolean announcesMove(@Nullable RecordValue value) {
-        return value instanceof DaemonRequest.SwitchoverCheck
-                || value instanceof DaemonRequest.PromotionCheck
-                || value instanceof DaemonRequest.PromoteRequest;
+        return value instanceof DaemonRequest.SwitchoverCheck || value instanceof DaemonRequest.PromotionCheck;
     }
 }

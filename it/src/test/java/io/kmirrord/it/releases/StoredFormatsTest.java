@@ -95,7 +95,7 @@ final class StoredFormatsTest {
     /** Requests of the first release that no daemon serves. They expire within minutes, and only their expiry is still read. */
     private static boolean isObsolete(JsonNode stored) {
         return switch (stored.path("type").asText()) {
-            case "TopicRequest", "FenceRequest", "EpochRequest", "ProducerIdRequest" -> true;
+            case "TopicRequest", "FenceRequest", "EpochRequest", "ProducerIdRequest", "PromoteRequest" -> true;
             case "CheckRequest" -> !stored.has("nodeId");
             case "VerifyRequest" -> !stored.has("bytesPerSecond");
             default -> false;
@@ -156,8 +156,8 @@ final class StoredFormatsTest {
         SIXTH + ", export-of-a-cluster.jsonl",
         SEVENTH + ", export-every-type.jsonl",
         SEVENTH + ", export-of-a-cluster.jsonl",
-EIGHTH + ", export-every-type.jsonl",
-EIGHTH + ", export-of-a-cluster.jsonl"
+        EIGHTH + ", export-every-type.jsonl",
+        EIGHTH + ", export-of-a-cluster.jsonl"
     })
     void stateExports(String release, String file) throws IOException {
         ExportFormat format = new ExportFormat();
@@ -398,8 +398,8 @@ EIGHTH + ", export-of-a-cluster.jsonl"
     }
 
     @ParameterizedTest
-@ValueSource(strings = {SEVENTH, EIGHTH})
-void drillRecords(String release) throws IOException {
+    @ValueSource(strings = {SEVENTH, EIGHTH})
+    void drillRecords(String release) throws IOException {
         assertThat(exported(release, "export-every-type.jsonl", DrillEnd.class))
                 .containsExactly(new DrillEnd(18, 1 << 20, true, null, 4_000));
         assertThat(exported(release, "export-of-a-cluster.jsonl", DrillOffsets.class))

@@ -60,7 +60,7 @@ public final class StateCodec {
 
     /** Types of release 0.1 that {@link DaemonRequest.FormerRequest} stands for. */
     private static final Set<String> FORMER_REQUESTS =
-            Set.of("TopicRequest", "FenceRequest", "EpochRequest", "ProducerIdRequest");
+            Set.of("TopicRequest", "FenceRequest", "EpochRequest", "ProducerIdRequest", "PromoteRequest");
 
     /** Shared, because a mapper inspects each type on first use. */
     private static final ObjectMapper MAPPER = JsonMapper.builder()

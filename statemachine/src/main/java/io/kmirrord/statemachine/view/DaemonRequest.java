@@ -4,7 +4,6 @@ package io.kmirrord.statemachine.view;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /** Request to daemons. The interfaces that extend it specify the recipient. Immutable. Class and component names are those of the JSON. */
 public sealed interface DaemonRequest extends RecordValue {
@@ -17,15 +16,7 @@ public sealed interface DaemonRequest extends RecordValue {
     }
 
     /** Any other request to the mirror's coordinator. */
-    sealed interface CoordinatorRequest extends DaemonRequest {
-        /** Returns the names of the types that this release serves, in order. */
-        static List<String> types() {
-            return Stream.of(CoordinatorRequest.class.getPermittedSubclasses())
-                    .map(Class::getSimpleName)
-                    .sorted()
-                    .toList();
-        }
-    }
+    sealed interface CoordinatorRequest extends DaemonRequest {}
 
     /** Request to the daemon of one node. */
     sealed interface NodeRequest extends DaemonRequest {
@@ -95,32 +86,20 @@ public sealed interface DaemonRequest extends RecordValue {
     }
 
     /**
-     * Preview a start, and change nothing. Not a StartRequest, as earlier releases would start the topics. The response is a
+     * Preview a start, and change nothing. The response is a
      * {@link PreviewOutcome}.
      */
     record StartPreview(StartRequest start, long expiresMs) implements TopicStart {}
 
     /**
-     * Obsolete request from a daemon of release 0.1 to the daemon of the active controller. It is decoded only so
-     * that it can be deleted after it expires.
+     * Obsolete request of release 0.1. It is decoded only so that it can be deleted after it expires.
      */
     record FormerRequest(long expiresMs) implements DaemonRequest {}
 
     /**
-     * Request of an earlier mirrorctl. It is served as a {@link PromotionCheck} before the stop.
-     *
-     * @param topics names; empty: all of the mirror
-     */
-    record PromoteRequest(List<String> topics, long expiresMs) implements CoordinatorRequest {
-        public PromoteRequest {
-            topics = List.copyOf(topics);
-        }
-    }
-
-    /**
      * Find out whether a promotion leaves anything behind. Before the stop: run discovery, wait until the source is idle and
-     * the destination has all of its records, and sync the groups. After the stop: compare again. Not a
-     * {@link PromoteRequest}, which earlier releases grant after weaker checks. The response is a {@link PromotionOutcome}.
+     * the destination has all of its records, and sync the groups. After the stop: compare again.
+     * The response is a {@link PromotionOutcome}.
      *
      * @param topics topic names and RE2 patterns; empty: all that the mirror has or matches
      * @param quietMs for how long the source's end offsets must be unchanged before the stop

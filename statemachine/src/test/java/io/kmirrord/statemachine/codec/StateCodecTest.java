@@ -243,9 +243,6 @@ final class StateCodecTest {
                                 List.of(new Skipped("group", "g", "GROUP_ACTIVE", "it has members")),
                                 Map.of("GROUP_ACTIVE", 1),
                                 2_700)),
-                new StateRecord(
-                        new RecordKey.Request("west", "r-9"),
-                        new DaemonRequest.PromoteRequest(List.of("orders"), 9_000)),
                 new StateRecord(new RecordKey.Request("west", "r-10"), new DaemonRequest.SyncRequest(9_000)),
                 new StateRecord(
                         new RecordKey.ShareGroupSync("west", "orders", 17),

@@ -10,7 +10,6 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.Rounds;
 import io.kmirrord.statemachine.assessment.SyncReason;
-import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statemachine.view.Skipped;
 import java.time.Duration;
@@ -19,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -50,13 +48,6 @@ public final class Promotion extends RepeatedCheck.Check {
         this.syncs = syncs;
         this.request = request;
         this.quiet = new QuietPeriod(Duration.ofMillis(request.quietMs()));
-    }
-
-    /** Converts the request of an earlier mirrorctl, whose timeout does not allow for a quiet period. */
-    public static PromotionCheck check(DaemonRequest.PromoteRequest request, long nowMs) {
-        long quietMs = Math.min(
-                TimeUnit.SECONDS.toMillis(PromotionCheck.DEFAULT_QUIET_SECONDS), (request.expiresMs() - nowMs) / 3);
-        return new PromotionCheck(request.topics(), quietMs, PromotionCheck.BEFORE_STOP, request.expiresMs(), false);
     }
 
     @Override

@@ -256,15 +256,17 @@ final class PromotionTest {
     }
 
     @Test
-    void theRequestOfAnEarlierMirrorctlGetsTheSameChecks() {
+    void anOpenTransactionOfASelectedTopicIsNamed() {
         site.source.topic("b", B, 0);
         source.fake().openTransaction(A0, 40);
         site.queue.repeat(() -> site.clock.addAndGet(200), Duration.ofMillis(100));
-        assertThat(left(outcome(new DaemonRequest.PromoteRequest(List.of("a"), site.clock.get() + 8_000))))
+        assertThat(left(outcome(new DaemonRequest.PromotionCheck(
+                        List.of("a"),
+                        2_000,
+                        DaemonRequest.PromotionCheck.BEFORE_STOP,
+                        site.clock.get() + 8_000,
+                        false))))
                 .isEqualTo("a-0 has an open transaction on the source, from offset 40");
-        assertThat(Promotion.check(new DaemonRequest.PromoteRequest(List.of(), 60_000), 0)
-                        .quietMs())
-                .isEqualTo(10_000);
     }
 
     @Test
