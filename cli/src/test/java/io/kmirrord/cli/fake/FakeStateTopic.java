@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.fake;
 
+import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.Health;
@@ -100,11 +104,42 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
         for (var record : records) {
             written.add(record);
             apply(record);
+            if (record.key() instanceof RecordKey.Request key
+                    && record.value() instanceof DaemonRequest.ReadinessRequest) {
+                rehearse(key.requestId());
+            }
             List<StateRecord> responses = reaction.apply(record);
             (responses.isEmpty() && confirmsWrites ? Leaders.response(record, check -> Map.of()) : responses)
                     .forEach(this::apply);
         }
         return CompletableFuture.completedFuture(null);
+    }
+
+    /** Lets every daemon report a rehearsal for a request, with the faults that it already has. The reaction can replace that. */
+    private void rehearse(String requestId) {
+        view.heartbeats()
+                .forEach((node, last) -> seed(
+                        new StateRecord(new RecordKey.Heartbeat(node), null),
+                        new StateRecord(
+                                new RecordKey.Heartbeat(node),
+                                new RecordValue.Heartbeat(
+                                        last.beat(),
+                                        last.host(),
+                                        last.daemonVersion(),
+                                        last.bridgeLinked(),
+                                        last.atMs(),
+                                        last.problem(),
+                                        last.allowedAddresses(),
+                                        last.requests(),
+                                        last.coordinated(),
+                                        last.forgotten(),
+                                        last.holds(),
+                                        last.moved(),
+                                        new Rehearsal(
+                                                List.of(requestId),
+                                                last.rehearsal().faults()),
+                                        last.bridge(),
+                                        last.salvageRoom()))));
     }
 
     private void apply(StateRecord record) {

@@ -128,7 +128,7 @@ final class ApplyCommandTest {
         assertThat(cluster.state.view().topics("west").values())
                 .hasSize(2)
                 .allMatch(topic -> topic.state() == Desired.STOPPED);
-        assertThat(written(cluster, DaemonRequest.class)).isEmpty();
+        assertThat(written(cluster, DaemonRequest.class)).hasOnlyElementsOfType(DaemonRequest.WriteCheck.class);
     }
 
     @Test

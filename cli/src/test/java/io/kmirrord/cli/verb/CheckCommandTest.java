@@ -107,7 +107,7 @@ final class CheckCommandTest {
     @CsvSource({
         "start accepted, '', 0, 2 of 2 daemons",
         "start accepted, the creation of a was not tested, 0, check east: the creation of a was not tested",
-        "unknown, '', 0, the destination was not tested",
+        "unknown, '', 0, no daemon tested the destination",
         "start rejected, topic exists, 3, rejected: topic exists"
     })
     void beforeTheFirstStartOneDaemonPreviewsIt(String key, String value, int exitCode, String text) {

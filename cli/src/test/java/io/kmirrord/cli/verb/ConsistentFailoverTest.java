@@ -171,7 +171,7 @@ final class ConsistentFailoverTest {
     @Test
     void aWrongClockDoesNotDelayTheRequest() {
         respond(FOUND, both(new Rewind(Map.of(), true), StateName.STOPPED));
-        heartbeat(99, -40_000, List.of(ConsistentFailover.class.getSimpleName()));
+        heartbeat(99, -40_000);
         List<Integer> requestsAtEachWait = new ArrayList<>();
         cluster.insteadOfAwaitingHeartbeats = () -> requestsAtEachWait.add(
                 written(cluster, ConsistentFailover.class).size());

@@ -62,12 +62,13 @@ final class DesiredStateCommandTest {
     }
 
     @Test
-    void aSecondStopWritesNothingAndSucceeds() {
+    void aSecondStopWritesOnlyItsWriteChecksAndSucceeds() {
         obey(cluster, StateName.STOPPED);
         assertThat(cluster.run("stop", "west").exitCode()).isEqualTo(ExitCode.OK);
         var before = cluster.state.written().size();
         assertThat(cluster.run("stop", "west").exitCode()).isEqualTo(ExitCode.OK);
-        assertThat(cluster.state.written()).hasSize(before);
+        assertThat(cluster.state.written().stream().skip(before))
+                .allMatch(record -> record.value() == null || record.value() instanceof DaemonRequest.WriteCheck);
     }
 
     @Test

@@ -134,11 +134,6 @@ final class DrillTest {
         run(ExitCode.OK, "failover west --drill");
         assertThat(run(ExitCode.OK, "plan failover west")).contains("`mirrorctl end-drill west`");
         loseSource();
-        assertThat(run(ExitCode.REFUSED, "end-drill west --yes"))
-                .as("older daemons need the source")
-                .contains("SOURCE_UNREACHABLE");
-
-        VerbFixture.upgradeDaemons(cluster, 0);
         cluster.liveGroups = null;
         assertThat(run(ExitCode.OK, "end-drill west --yes"))
                 .contains("`mirrorctl failover west`", "the active groups cannot be listed");

@@ -186,6 +186,8 @@ final class EveryCommandTest {
     @MethodSource("lines")
     void withoutATerminalOnlyIrreversibleCommandsWarn(String line) {
         var cluster = VerbFixture.west();
+        // A switchover would otherwise wait for the responses of the daemons.
+        cluster.state.seed(Samples.heartbeat(1, 600_000), Samples.heartbeat(2, 600_000));
         cluster.type(null);
         var run = run(cluster, line);
         answers(run);

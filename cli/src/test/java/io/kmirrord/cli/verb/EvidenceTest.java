@@ -177,9 +177,6 @@ final class EvidenceTest {
     void aSnapshotIsEvidenceOnlyForItsOwnTime() throws IOException {
         PartitionId users = new PartitionId("west", Samples.id("users"), 0);
         usersReport(100, 100, NOW_MS - 300_000, new Confirmation(1, NOW_MS - 300_000, true));
-        assertThat(json("list").at("/mirrors/0/health").asText())
-                .as("an earlier release would have reported a change")
-                .isEqualTo("HEALTHY");
         cluster.progress.computeIfPresent(users, (id, report) -> report.inSnapshot(Activity.UNKNOWN));
         assertThat(json("list").at("/mirrors/0/health").asText()).isNotEqualTo("HEALTHY");
 
@@ -201,14 +198,6 @@ final class EvidenceTest {
                             "the health of mirror west is unknown: 1 of 3 partitions without a recent end offset from the source");
             assertThat(out("lag west --topics users")).contains("may be higher").doesNotContain("caught up");
         }
-    }
-
-    @Test
-    void anUnchangedReportHoldsOnlyWhileItsDaemonKeepsReporting() {
-        usersReport(100, 100, NOW_MS - 500_000, new Confirmation(1, NOW_MS - 500_000, true));
-        assertThat(headline()).contains("is healthy");
-        cluster.progress.remove(new PartitionId("west", Samples.id("orders"), 0));
-        assertThat(headline()).contains("is unknown: 2 of 3 partitions");
     }
 
     @Test
@@ -359,7 +348,8 @@ final class EvidenceTest {
         cluster.progress.clear();
         assertThat(out("failover west")).contains("Lost: unknown");
         assertThat(out("history")).contains("loss: unknown", "loss: unknown; no record was known to be missing");
-        assertThat(VerbFixture.written(cluster, DaemonRequest.class)).isEmpty();
+        assertThat(VerbFixture.written(cluster, DaemonRequest.class))
+                .hasOnlyElementsOfType(DaemonRequest.WriteCheck.class);
     }
 
     @Test

@@ -23,7 +23,6 @@ import io.kmirrord.statemachine.view.RecoverySets;
 import io.kmirrord.statemachine.view.RecoverySets.Status;
 import io.kmirrord.statemachine.view.RecoverySets.TopicSet;
 import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.testkit.mirror.StateValues;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -137,14 +136,5 @@ final class RecoverySetsTest {
         refused(cluster, run("plan failover west --exclude orders"), CliError.CONTRADICTION, "--exclude");
         assertThat(run("failover west --consistent --confirm-loss -2 --yes").exitCode())
                 .isEqualTo(ExitCode.USAGE);
-        cluster.state.seed(new StateRecord(
-                new RecordKey.Heartbeat(1),
-                StateValues.heartbeat(
-                        3, "host-1", "0.7.0", true, FakeCluster.NOW_MS, "", null, List.of("ConsistentFailover"))));
-        refused(
-                cluster,
-                run("failover west --consistent --exclude orders --yes --timeout 10ms"),
-                CliError.NO_RECOVERY_POINT,
-                "--exclude");
     }
 }

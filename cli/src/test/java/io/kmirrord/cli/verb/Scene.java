@@ -245,7 +245,8 @@ final class Scene {
     private List<StateRecord> daemons(FakeCluster cluster, StateRecord record) {
         RecordValue value = record.value();
         if (record.key() instanceof RecordKey.MirrorTopic key) {
-            return states(cluster, key, StateName.STOPPED);
+            boolean restarted = value instanceof RecordValue.MirrorTopic topic && topic.desired() == Desired.MIRRORING;
+            return states(cluster, key, restarted ? StateName.MIRRORING : StateName.STOPPED);
         }
         if (!(record.key() instanceof RecordKey.Request key)
                 || value == null

@@ -9,6 +9,7 @@ import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -38,7 +39,7 @@ final class ScriptsTest {
     }
 
     private static List<StateRecord> daemons(StateRecord record) {
-        if (record.key() instanceof RecordKey.Request key && record.value() != null) {
+        if (record.key() instanceof RecordKey.Request key && record.value() instanceof DaemonRequest.PromotionCheck) {
             return List.of(new StateRecord(
                     new RecordKey.RequestOutcome("west", key.requestId()),
                     new RecordValue.Outcome(

@@ -41,8 +41,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(900)
 final class UpgradeIT {
     private static final String PREFIX = "west.";
-private static final String MIRROR = "west";
-private static final int PARTITIONS = 2;
+    private static final String MIRROR = "west";
+    private static final int PARTITIONS = 2;
 
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();

@@ -82,8 +82,7 @@ final class ResponsesTest {
 
     @Test
     void promotion() {
-        Map<String, String> stored = Map.of(
-                "generation", "7", "notes", "a\nand 3 more", "skipped", "a; and 3 more", "transactionalIds", "t");
+        Map<String, String> stored = Map.of("generation", "7", "notes", "a\nand 3 more", "transactionalIds", "t");
         assertThat(PromotionOutcome.of(stored).details()).isEqualTo(stored);
         assertThat(PromotionOutcome.of(Map.of("generation", "x")).generation()).isEmpty();
     }
