@@ -5,16 +5,17 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.export.SalvageManifest;
+import io.kmirrord.statetopic.files.Durable;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
@@ -22,7 +23,7 @@ import java.util.zip.CheckedInputStream;
 
 /**
  * Copies a salvage for use by Kafka's tools, and verifies it while copying. The files get their final names after verification, the
- * manifest last; nothing is overwritten. Blocks.
+ * manifest last; nothing is overwritten. Only their owner can read them, because no ACL protects them. Blocks.
  *
  * @param salvage as recorded in the state topic, so its path is on the host that it names
  */
@@ -44,13 +45,15 @@ public record SalvageExport(RecordKey.Salvage key, RecordValue.Salvage salvage) 
     public List<Path> to(Path dir, long segmentBytes) {
         try {
             var manifest = manifest();
-            Files.createDirectories(dir);
+            Durable.createFolder(dir, dir);
             try (var files = new SegmentFiles(dir, segmentBytes)) {
                 copy(manifest.value(), files);
                 var written = new ArrayList<>(files.publish());
                 var first = written.get(0);
                 var beside = first.resolveSibling(first.getFileName() + SalvageManifest.SUFFIX);
-                Files.writeString(beside, manifest.text(), StandardOpenOption.CREATE_NEW);
+                try (var channel = Durable.create(beside)) {
+                    Durable.write(channel, StandardCharsets.UTF_8.encode(manifest.text()));
+                }
                 written.add(beside);
                 return written;
             }

@@ -3,12 +3,13 @@ package io.kmirrord.cli.salvage;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statetopic.export.SalvageManifest;
+import io.kmirrord.statetopic.files.Durable;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -50,9 +51,10 @@ final class SegmentFiles implements AutoCloseable {
             }
         }
         var draft = dir.resolve(name + DRAFT);
+        // A leftover would keep its owner and its mode.
+        Files.deleteIfExists(draft);
+        var opened = new BufferedOutputStream(Channels.newOutputStream(Durable.create(draft)));
         drafts.add(draft);
-        var opened = new BufferedOutputStream(Files.newOutputStream(
-                draft, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE));
         out = opened;
         written = 0;
         return opened;

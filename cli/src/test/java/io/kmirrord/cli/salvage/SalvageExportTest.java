@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
@@ -119,6 +121,24 @@ final class SalvageExportTest {
                         "00000000000000000060.log", "00000000000000000080.log", "00000000000000000060.log.manifest");
         assertThat(files.get(0)).hasBinaryContent(Arrays.copyOf(content, 2 * BATCH));
         assertThat(files.get(1)).hasBinaryContent(Arrays.copyOfRange(content, 2 * BATCH, 3 * BATCH));
+    }
+
+    @Test
+    void onlyTheOwnerCanReadTheExportEvenAfterALeftoverDraft() throws IOException {
+        var files = new ArrayList<>(export().to(out, BATCH));
+        Path other = Files.createDirectory(base.resolve("other"));
+        Files.setPosixFilePermissions(
+                Files.createFile(other.resolve("00000000000000000060.log.tmp")),
+                PosixFilePermissions.fromString("rw-rw-rw-"));
+        files.addAll(export().to(other, BATCH));
+
+        assertThat(files).hasSize(8).allSatisfy(path -> assertThat(mode(path)).isEqualTo("rw-------"));
+        assertThat(List.of(out, base.resolve("out")))
+                .allSatisfy(path -> assertThat(mode(path)).isEqualTo("rwx------"));
+    }
+
+    private static String mode(Path path) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
 
     @Test

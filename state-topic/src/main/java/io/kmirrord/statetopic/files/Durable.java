@@ -32,6 +32,11 @@ public final class Durable {
         return FileChannel.open(file, ANEW, OWNERS_FILE);
     }
 
+    /** Creates a file that must not exist yet, not even as a link. */
+    public static FileChannel create(Path file) throws IOException {
+        return FileChannel.open(file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), OWNERS_FILE);
+    }
+
     /** Writes all of a buffer; a channel may take less at a time. */
     public static void write(FileChannel channel, ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
