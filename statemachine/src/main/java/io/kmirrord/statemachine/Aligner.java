@@ -344,7 +344,17 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         return Step.move(
                 owner.in(core, new Alignment.Salvaging(at.base(), cut, from)),
                 "within limits: " + event.bytes() + " bytes",
-                new Effect.Salvage(core.effectId(), from, event.bytes(), reason(cut), bounds().origin(log)));
+                new Effect.Salvage(core.effectId(), from, event.bytes(), reason(cut), origin(log, cut)));
+    }
+
+    /** The salvage of a whole log does not start where the logs part, so its LMO tells a replay which records the source may lack. */
+    private SalvageOrigin origin(LocalLog log, PlannedCut cut) {
+        SalvageOrigin origin = bounds().origin(log);
+        if (!cut.restart()) {
+            return origin;
+        }
+        long lmo = Math.min(copied() ? log.leo() : origin.lmo(), Math.max(disputedFrom(log), log.logStart()));
+        return new SalvageOrigin(origin.command(), lmo, origin.lme(), origin.stopEpoch());
     }
 
     private SalvageReason reason(PlannedCut cut) {

@@ -6,7 +6,7 @@ package io.kmirrord.statemachine;
  * topics, so the manifest keeps it. Immutable.
  *
  * @param command empty if a daemon truncated automatically, or was older than 0.7.0
- * @param lmo the first offset that the other cluster did not have at that stop; -1 if unknown
+ * @param lmo the first offset that the other cluster did not have at that stop; of a whole log, the first that it may lack now; -1 if unknown
  * @param lme of that stop; -1 if it has none
  * @param stopEpoch E of that stop; -1 if unknown
  */
@@ -19,6 +19,7 @@ public record SalvageOrigin(String command, long lmo, int lme, int stopEpoch) {
     public static final String END_DRILL = "end-drill";
     public static final String START = "start";
     public static final String FAILOVER = "failover";
+    public static final String DRILL = "failover --drill";
 
     /** Returns whether the records are those that a failover lost. */
     public boolean isFailback() {

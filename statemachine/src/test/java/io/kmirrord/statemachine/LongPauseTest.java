@@ -87,7 +87,8 @@ final class LongPauseTest {
                 .containsExactly(new Effect.MeasureCut(walk.id(), 0, Memory.BEGINS_ANEW, true, false));
         walk.result(id -> new Event.CutMeasured(id, 500, 5, 0, "", 55));
         assertThat(walk.last().effects())
-                .containsExactly(new Effect.Salvage(walk.id(), 55, 500, SalvageReason.FULL_COPY, SalvageOrigin.NONE));
+                .containsExactly(new Effect.Salvage(
+                        walk.id(), 55, 500, SalvageReason.FULL_COPY, new SalvageOrigin("", 60, -1, -1)));
 
         Walk history = missed(failedBackWithConsent(sparing))
                 .result(id -> new Event.PositionRead(id, new SourcePosition.Absent(), "source-cluster", 5, 10, 90))
@@ -145,8 +146,8 @@ final class LongPauseTest {
                 .result(id -> new Event.CutMeasured(id, 1L << 40, 5));
         assertThat(walk.last().effects())
                 .as("whatever its size")
-                .containsExactly(
-                        new Effect.Salvage(walk.id(), 0, 1L << 40, SalvageReason.FULL_COPY, SalvageOrigin.NONE));
+                .containsExactly(new Effect.Salvage(
+                        walk.id(), 0, 1L << 40, SalvageReason.FULL_COPY, new SalvageOrigin("", 60, -1, -1)));
         walk.result(id -> new Event.Salvaged(id, 60, 60, 1L << 40));
         assertThat(walk.last().effects()).endsWith(new Effect.RestartAt(walk.id(), 0, 60));
         Walk again = new Walk()

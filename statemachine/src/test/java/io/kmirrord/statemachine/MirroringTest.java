@@ -191,7 +191,8 @@ final class MirroringTest {
         assertThat(walk.last().effects()).endsWith(walk.measuring(0));
         walk.result(id -> new Event.CutMeasured(id, 600, 5));
         assertThat(walk.last().effects())
-                .containsExactly(new Effect.Salvage(walk.id(), 0, 600, SalvageReason.FULL_COPY, SalvageOrigin.NONE));
+                .containsExactly(new Effect.Salvage(
+                        walk.id(), 0, 600, SalvageReason.FULL_COPY, new SalvageOrigin("", 60, -1, -1)));
         walk.result(id -> new Event.Salvaged(id, 60, 60, 600));
         assertThat(walk.last().effects()).endsWith(new Effect.RestartAt(walk.id(), 100, 60));
     }

@@ -125,6 +125,22 @@ final class RestoredSourceTest {
         requireTruncatedTo120(failingBack(true, lmo).differsFrom(120), SalvageReason.PREPARING);
     }
 
+    @Test
+    void theSalvageOfAWholeLogRecordsWhereTheLogsPartInsteadOfTheStopsLmo() {
+        Walk walk = failingBack(true, 150)
+                .differsFrom(120)
+                .result(id -> new Event.CutMeasured(id, 500, 5, 0, "the cleaner has passed it", 0))
+                .result(id -> new Event.CutMeasured(id, 900, 5));
+
+        assertThat(walk.last().effects())
+                .containsExactly(new Effect.Salvage(
+                        walk.id(),
+                        0,
+                        900,
+                        SalvageReason.FULL_COPY,
+                        new SalvageOrigin(SalvageOrigin.FAILBACK, 120, 5, -1)));
+    }
+
     private static Walk failingBackOverAMissingEpoch(long nextEpochStart, boolean compacted) {
         return new Walk()
                 .lead(20, new DesiredState(1, 0, Desired.MIRRORING, false, true))

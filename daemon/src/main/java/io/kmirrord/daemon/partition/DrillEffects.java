@@ -78,21 +78,34 @@ record DrillEffects(StateTopic topic, BridgeEffects local, ControllerCalls contr
                 == FailureCode.SOURCE_UNREACHABLE;
     }
 
-    /** Records in a salvage that its start ends a drill, which the state machine does not know. */
+    /** Records in a salvage that it belongs to a drill or its end, which the state machine does not know. */
     CompletableFuture<Effect.Salvage> withCommand(MirrorPartition partition, Effect.Salvage effect) {
         SalvageOrigin origin = effect.origin();
-        if (!origin.command().equals(SalvageOrigin.START)) {
-            return CompletableFuture.completedFuture(effect);
-        }
-        return ending(partition, effect.id(), end -> true)
-                .thenApply(found -> found.isEmpty()
-                        ? effect
-                        : new Effect.Salvage(
-                                effect.id(),
-                                effect.fromOffset(),
-                                effect.bytes(),
-                                effect.reason(),
-                                origin.of(SalvageOrigin.END_DRILL)));
+        CompletableFuture<SalvageOrigin> named = switch (origin.command()) {
+            case SalvageOrigin.FAILOVER ->
+                isDrilled(partition).thenApply(drill -> drill ? origin.of(SalvageOrigin.DRILL) : origin);
+            case SalvageOrigin.START ->
+                ending(partition, effect.id(), _ -> true)
+                        .thenApply(found -> found.filter(one -> !hasDiverged(one.state(), origin))
+                                        .isPresent()
+                                ? origin.of(SalvageOrigin.END_DRILL)
+                                : origin);
+            default -> CompletableFuture.completedFuture(origin);
+        };
+        return named.thenApply(
+                it -> new Effect.Salvage(effect.id(), effect.fromOffset(), effect.bytes(), effect.reason(), it));
+    }
+
+    /** A whole log then has more than test records: the source has lost some that were replicated before the drill. */
+    private static boolean hasDiverged(Recorded state, SalvageOrigin origin) {
+        Position stop = state.memory().lastStop();
+        return stop != null && origin.lmo() < stop.lmo();
+    }
+
+    private CompletableFuture<Boolean> isDrilled(MirrorPartition partition) {
+        return topic.read(view -> view.desiredTopic(partition.id().mirror(), partition.topic())
+                .filter(view::isDrilled)
+                .isPresent());
     }
 
     /** Returns the groups to their offsets from before a drill, once the test records are truncated. */
@@ -106,9 +119,7 @@ record DrillEffects(StateTopic topic, BridgeEffects local, ControllerCalls contr
 
     /** Runs before a stop's first append, and returns the transactions to end. */
     CompletableFuture<Effect.AbortOpen> beforeMarkers(MirrorPartition partition, Effect.AbortOpen effect) {
-        return topic.read(view -> view.desiredTopic(partition.id().mirror(), partition.topic())
-                        .filter(view::isDrilled)
-                        .isPresent())
+        return isDrilled(partition)
                 .thenCompose(drill ->
                         drill ? holdCompaction(partition, effect.id()) : CompletableFuture.completedFuture(null))
                 .thenCompose(held -> ending(

@@ -3,7 +3,8 @@ package io.kmirrord.statemachine.decision;
 
 /**
  * Arithmetic of leader epochs (hazards.md#epoch-blocks). The DLE is always strictly above every mirrored epoch; a stop
- * raises it to the start of a new block, so that (epoch, offset) names one batch across both clusters.
+ * raises it to the start of a new block, above the epochs that the other cluster continues to use. The stop of a cancelled
+ * failback can choose the same block as the failover, so (epoch, offset) does not name one batch across both clusters (I17).
  */
 public final class EpochBlocks {
     /** Epochs in a block: 2^20. */
