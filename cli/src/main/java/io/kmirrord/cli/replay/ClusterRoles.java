@@ -4,6 +4,7 @@ package io.kmirrord.cli.replay;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Position;
+import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.HashMap;
@@ -17,12 +18,18 @@ import java.util.UUID;
  * One cluster's mirror topics and their last stops, by topic id, which is the same on both clusters whatever the prefix. Immutable.
  *
  * @param standby topics that it replicates or has in a drill
+ * @param stops each with the stop epoch of the last generation that replicated
+ * @param openedEpochs the highest epoch of any stop, including that of a start that was cancelled
  */
-record ClusterRoles(Map<UUID, String> names, Set<UUID> standby, Map<UUID, Map<Integer, Position>> stops) {
-    static final ClusterRoles NONE = new ClusterRoles(Map.of(), Set.of(), Map.of());
+record ClusterRoles(
+        Map<UUID, String> names,
+        Set<UUID> standby,
+        Map<UUID, Map<Integer, Position>> stops,
+        Map<UUID, Integer> openedEpochs) {
+    static final ClusterRoles NONE = new ClusterRoles(Map.of(), Set.of(), Map.of(), Map.of());
 
     static ClusterRoles of(StateView view) {
-        ClusterRoles roles = new ClusterRoles(new HashMap<>(), new HashSet<>(), new HashMap<>());
+        ClusterRoles roles = new ClusterRoles(new HashMap<>(), new HashSet<>(), new HashMap<>(), new HashMap<>());
         for (String mirror : view.mirrors()) {
             Set<String> drilled = view.drilled(mirror);
             view.topics(mirror).forEach((name, topic) -> {
@@ -36,19 +43,22 @@ record ClusterRoles(Map<UUID, String> names, Set<UUID> standby, Map<UUID, Map<In
             });
         }
         for (PartitionId id : view.partitions()) {
-            view.partition(id)
-                    .map(state -> state.position() != null
-                            ? state.position()
-                            : state.memory().lastStop())
-                    .filter(Position::isKnown)
-                    .ifPresent(stop -> roles.stops
-                            .computeIfAbsent(id.topicId(), topic -> new HashMap<>())
-                            .merge(
-                                    id.partition(),
-                                    stop,
-                                    (one, other) -> one.stopEpoch() > other.stopEpoch() ? one : other));
+            view.partition(id).ifPresent(state -> roles.add(id, state));
         }
         return roles;
+    }
+
+    private void add(PartitionId id, Recorded state) {
+        Position own = state.position();
+        Position stop = own == null
+                ? state.memory().lastStop()
+                : new Position(
+                        own.sourceClusterId(), own.lme(), own.lmo(), state.mirroredBelowEpoch(), own.contactMs());
+        openedEpochs.merge(id.topicId(), Math.max(state.stopEpoch(), stop == null ? -1 : stop.stopEpoch()), Math::max);
+        if (stop != null && stop.isKnown()) {
+            stops.computeIfAbsent(id.topicId(), _ -> new HashMap<>())
+                    .merge(id.partition(), stop, (one, other) -> one.stopEpoch() > other.stopEpoch() ? one : other);
+        }
     }
 
     Optional<Position> stop(RecordValue.Salvage salvage) {
@@ -62,11 +72,18 @@ record ClusterRoles(Map<UUID, String> names, Set<UUID> standby, Map<UUID, Map<In
         if (mirrors != peer.standby.contains(salvage.topicId())) {
             return !mirrors;
         }
-        if (mirrors || stop(salvage).isEmpty()) {
-            throw new ReplayException("the mirrors do not show which cluster is active for " + salvage.topic()
-                    + "; if it is this one, pass the salvage's ID without --peer");
+        if (!mirrors && stop(salvage).isPresent() && stoppedAfter(salvage, peer) != peer.stoppedAfter(salvage, this)) {
+            return stoppedAfter(salvage, peer);
         }
-        return stop(salvage).orElseThrow().stopEpoch()
-                > peer.stop(salvage).map(Position::stopEpoch).orElse(-1);
+        throw new ReplayException(
+                "the mirrors do not show which cluster is active for " + salvage.topic()
+                        + "; if it is this one, pass the salvage's ID without --peer, and otherwise complete the failback first");
+    }
+
+    /** Only a stop that ended replication is above the other cluster's epochs. That of a cancelled start can have any epoch. */
+    private boolean stoppedAfter(RecordValue.Salvage salvage, ClusterRoles other) {
+        return stop(salvage)
+                .filter(stop -> stop.stopEpoch() > other.openedEpochs.getOrDefault(salvage.topicId(), -1))
+                .isPresent();
     }
 }

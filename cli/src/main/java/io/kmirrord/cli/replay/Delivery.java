@@ -4,11 +4,13 @@ package io.kmirrord.cli.replay;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.kafka.RoutedClients;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -37,9 +39,16 @@ final class Delivery {
     private final TargetCluster cluster;
     private final TopicPartition target;
     private final Consumer<String> progress;
-    private final RecordSet present = new RecordSet();
+    private final RecordSet present;
 
-    Delivery(RecordValue.Salvage salvage, TargetCluster cluster, TopicPartition target, Consumer<String> progress) {
+    /** @param present the records that are known to be delivered; {@link #search} adds to it */
+    Delivery(
+            RecordValue.Salvage salvage,
+            TargetCluster cluster,
+            TopicPartition target,
+            RecordSet present,
+            Consumer<String> progress) {
+        this.present = present;
         this.salvage = salvage;
         this.cluster = cluster;
         this.target = target;
@@ -47,21 +56,50 @@ final class Delivery {
     }
 
     /** Finds the records that earlier runs delivered, including those from another salvage with the same records. */
-    void search(long from, long end) {
+    void search(long from, long end) throws IOException {
         String topicId = topicId();
-        long next = from;
-        while (next < end) {
-            progress.accept(
-                    "searching " + target + " for replayed records, " + 100 * (next - from) / (end - from) + "%");
-            next = cluster.read(target, next, record -> {
-                if (header(record, "topic.id").equals(topicId) && number(record, "partition") == salvage.partition()) {
-                    long offset = number(record, "offset");
-                    if (offset >= salvage.fromOffset() && offset < salvage.endOffset()) {
-                        present.add((int) number(record, "epoch"), offset);
+        try (SalvageCursor originals = new SalvageCursor(new SalvageFile(salvage, _ -> {}))) {
+            long next = from;
+            while (next < end) {
+                progress.accept(
+                        "searching " + target + " for replayed records, " + 100 * (next - from) / (end - from) + "%");
+                next = cluster.read(target, next, record -> {
+                    if (header(record, "topic.id").equals(topicId)
+                            && number(record, "partition") == salvage.partition()) {
+                        compare(record, originals);
                     }
-                }
-            });
+                });
+            }
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
         }
+    }
+
+    /** The headers alone do not identify a record: two logs can have different ones at the same offset and leader epoch (I17). */
+    private void compare(Record copy, SalvageCursor originals) {
+        long offset = number(copy, "offset");
+        int epoch = (int) number(copy, "epoch");
+        try {
+            if (offset >= salvage.fromOffset()
+                    && offset < salvage.endOffset()
+                    && originals
+                            .find(epoch, offset)
+                            .filter(original -> isCopy(copy, original))
+                            .isPresent()) {
+                present.add(epoch, offset);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean isCopy(Record copy, Record original) {
+        long timestamp = original.timestamp();
+        Header[] headers = original.headers();
+        return Objects.equals(copy.key(), original.key())
+                && Objects.equals(copy.value(), original.value())
+                && Arrays.equals(Arrays.copyOf(copy.headers(), headers.length), headers)
+                && (timestamp < 0 || timestamp == copy.timestamp() || timestamp == number(copy, "timestamp"));
     }
 
     private String topicId() {
@@ -90,14 +128,6 @@ final class Delivery {
             // An application wrote it.
             return -1;
         }
-    }
-
-    long countMissing(LostRecords lost) throws IOException {
-        AtomicLong missing = new AtomicLong();
-        lost.forEach(
-                part -> progress.accept("counting, " + part),
-                (record, epoch) -> missing.addAndGet(present.contains(epoch, record.offset()) ? 0 : 1));
-        return missing.get();
     }
 
     /** Sends the missing records in order, and stops at the first failure. Counts each acknowledgement. */

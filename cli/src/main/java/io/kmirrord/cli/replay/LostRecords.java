@@ -8,15 +8,17 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
-import org.jspecify.annotations.Nullable;
 
 /** Decides which records of a salvage to replay. A transaction's outcome follows its records, so this takes a pass of its own. Not thread-safe. */
 final class LostRecords {
@@ -45,6 +47,9 @@ final class LostRecords {
     private final SelectedSalvage selected;
     private final LostRange range;
     private final AbortedAtStop stop;
+    /** The end offsets of the runs of excluded batches in the range, by their first offset. */
+    private final NavigableMap<Long, Long> excluded = new TreeMap<>();
+
     private final Map<Long, Span> open = new TreeMap<>();
     /** Producers with a transaction in the lost range. Only the first one can be torn. */
     private final Set<Long> seen = new HashSet<>();
@@ -54,7 +59,7 @@ final class LostRecords {
     private final List<ReplayReport.Transaction> reported = new ArrayList<>();
     private final List<IncompleteTransaction> incomplete = new ArrayList<>();
     private long start = -1;
-    private @Nullable RecordBatch firstBatch;
+    private boolean excluding;
     private long aborted;
     private long mirrored;
     private boolean hasMark;
@@ -67,11 +72,30 @@ final class LostRecords {
         this.stop = stop;
     }
 
-    /** Reads and verifies the whole file. */
+    /** Reads and verifies the whole file, and takes every batch of the range for lost. */
     static LostRecords of(SelectedSalvage selected, LostRange range, AbortedAtStop stop, Consumer<String> progress)
             throws IOException {
+        return of(selected, range, _ -> false, stop, progress);
+    }
+
+    /**
+     * Reads and verifies the whole file.
+     *
+     * @param present whether a batch of the range is not lost after all; called in log order
+     */
+    static LostRecords of(
+            SelectedSalvage selected,
+            LostRange range,
+            Predicate<RecordBatch> present,
+            AbortedAtStop stop,
+            Consumer<String> progress)
+            throws IOException {
         LostRecords lost = new LostRecords(selected, range, stop);
-        new SalvageFile(selected.salvage(), progress).read(0, lost::add);
+        new SalvageFile(selected.salvage(), progress).read(0, (batch, position) -> {
+            lost.exclude(
+                    batch, range.contains(batch.lastOffset(), batch.partitionLeaderEpoch()) && present.test(batch));
+            lost.add(batch, position);
+        });
         if (lost.start >= 0) {
             stop.firstOffsets().keySet().stream()
                     .filter(id -> !lost.seen.contains(id))
@@ -82,8 +106,21 @@ final class LostRecords {
         return lost;
     }
 
+    private void exclude(RecordBatch batch, boolean present) {
+        if (present) {
+            excluded.put(excluding ? excluded.lastKey() : batch.baseOffset(), batch.nextOffset());
+        }
+        excluding = present;
+    }
+
+    /** Returns whether an offset is in one of the runs of {@link #present}. */
+    static boolean isIn(NavigableMap<Long, Long> runs, long offset) {
+        Map.Entry<Long, Long> run = runs.floorEntry(offset);
+        return run != null && offset < run.getValue();
+    }
+
     private boolean isLost(RecordBatch batch, long offset) {
-        return range.contains(offset, batch.partitionLeaderEpoch()) && !selected.isInEarlier(offset);
+        return range.contains(offset, batch.partitionLeaderEpoch()) && !isIn(excluded, offset);
     }
 
     private void add(RecordBatch batch, long position) {
@@ -99,7 +136,6 @@ final class LostRecords {
             }
             return;
         }
-        firstBatch = firstBatch == null ? batch : firstBatch;
         Span span = batch.isTransactional() ? transaction(batch.producerId(), batch.baseSequence()) : replayable;
         span.first = Math.min(span.first, batch.baseOffset());
         span.last = batch.lastOffset();
@@ -121,7 +157,7 @@ final class LostRecords {
 
     private void addMirrored(RecordBatch batch) {
         int count = Objects.requireNonNullElse(batch.countOrNull(), 1);
-        if (!batch.isControlBatch() && !range.contains(batch.lastOffset(), batch.partitionLeaderEpoch())) {
+        if (!batch.isControlBatch()) {
             mirrored += count;
         }
         if (start >= 0) {
@@ -211,9 +247,27 @@ final class LostRecords {
                 });
     }
 
-    /** Returns the first lost data batch, which exists if there is anything to replay. */
-    RecordBatch firstBatch() {
-        return Objects.requireNonNull(firstBatch);
+    /** Returns the number of records to replay that are not in a set. Reads the file unless the set is empty. */
+    long countWithout(RecordSet delivered, Consumer<String> progress) throws IOException {
+        if (delivered.isEmpty()) {
+            return count();
+        }
+        AtomicLong missing = new AtomicLong();
+        forEach(progress, (record, epoch) -> missing.addAndGet(delivered.contains(epoch, record.offset()) ? 0 : 1));
+        return missing.get();
+    }
+
+    /** Returns the end offsets of the runs of batches that are in the range but not lost, by their first offset. */
+    NavigableMap<Long, Long> present() {
+        return excluded;
+    }
+
+    /** Returns the number of lost records whose transaction is torn or has no marker. No replay delivers them. */
+    long withheld() {
+        return reported.stream()
+                .filter(one -> one.kind() != ReplayReport.Kind.POSSIBLY_TORN)
+                .mapToLong(ReplayReport.Transaction::salvagedRecords)
+                .sum();
     }
 
     long count() {

@@ -18,6 +18,10 @@ final class RecordSet {
                 .set((int) (offset % PAGE));
     }
 
+    boolean isEmpty() {
+        return pages.isEmpty();
+    }
+
     boolean contains(int epoch, long offset) {
         BitSet page = pages.get(new Page(epoch, offset / PAGE));
         return page != null && page.get((int) (offset % PAGE));

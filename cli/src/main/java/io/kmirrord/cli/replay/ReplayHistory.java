@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,20 +24,28 @@ import java.util.stream.Collectors;
  *
  * @param failbacks the topic patterns of each failback, by the generation that it started
  * @param drillEnds generations that the end of a drill started
- * @param replayed ids of the salvages that a run on any host has completed
+ * @param drillRewinds see {@link DrillRewinds}
+ * @param replays the results of the runs on any host, by the id of the salvage
  * @param incomplete the transactions that a run on any host has reported
  */
 record ReplayHistory(
         Map<Long, TopicPatterns> failbacks,
         Set<Long> drillEnds,
-        Set<String> replayed,
+        Set<String> drillRewinds,
+        Map<String, List<ReplayEntry>> replays,
         Set<IncompleteTransaction> incomplete) {
     static final String REPLAY = "salvage replay";
     static final String TO_ORIGINAL = "salvage replay --to-original";
     /** Every release stores a failback and the end of a drill as a start, and names the command only in the outcome's summary. */
     static ReplayHistory of(StateView view, String mirror, String verb) {
-        ReplayHistory history = new ReplayHistory(new HashMap<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
-        Collection<RecordValue.Salvage> salvages = Salvages.of(view, mirror).values();
+        Map<String, RecordValue.Salvage> byId = Salvages.of(view, mirror);
+        ReplayHistory history = new ReplayHistory(
+                new HashMap<>(),
+                new HashSet<>(),
+                DrillRewinds.of(view, mirror, byId),
+                new HashMap<>(),
+                new HashSet<>());
+        Collection<RecordValue.Salvage> salvages = byId.values();
         view.operations(mirror).forEach((key, operation) -> {
             if (view.get(new RecordKey.OperationOutcome(mirror, key.operationId()))
                             .orElse(null)
@@ -45,7 +54,11 @@ record ReplayHistory(
                         .keySet()
                         .forEach(detail -> IncompleteTransaction.parse(detail).ifPresent(history.incomplete::add));
                 if (operation.verb().equals(verb)) {
-                    history.replayed.addAll(outcome.details().keySet());
+                    outcome.details()
+                            .forEach((id, text) -> ReplayEntry.parse(text)
+                                    .ifPresent(entry -> history.replays
+                                            .computeIfAbsent(id, _ -> new ArrayList<>())
+                                            .add(entry)));
                 } else if (outcome.message().startsWith("failback " + mirror + ":")) {
                     Set<Long> generations = generations(operation, outcome, salvages);
                     // A run that continues several earlier ones supersedes none of them.
@@ -85,6 +98,44 @@ record ReplayHistory(
         return drillEnds.contains(salvage.generation()) ? SalvageOrigin.END_DRILL : "";
     }
 
+    /** Returns an upper bound of a salvage's acknowledged records that the other cluster may lack; 0 for those of a drill. */
+    long lost(String id, RecordValue.Salvage salvage) {
+        String command = command(salvage);
+        long lmo = salvage.origin().lmo();
+        long offsets;
+        if (drillRewinds.contains(id) || isUnexplained(salvage)) {
+            offsets = 0;
+        } else if (salvage.reason() == SalvageReason.FULL_COPY) {
+            offsets = command.equals(SalvageOrigin.END_DRILL) ? 0 : salvage.endOffset() - lmo;
+        } else {
+            // The end of a drill truncates below LMO if the source has lost records in the meantime.
+            offsets = command.equals(SalvageOrigin.END_DRILL) ? lmo - salvage.fromOffset() : salvage.records();
+        }
+        return Math.clamp(offsets, 0, Math.max(0, salvage.records()));
+    }
+
+    /** Returns whether it is a whole log with neither a command nor an LMO, as from 0.7.0 or earlier. */
+    boolean isUnexplained(RecordValue.Salvage salvage) {
+        return salvage.reason() == SalvageReason.FULL_COPY
+                && salvage.origin().lmo() < 0
+                && command(salvage).isEmpty();
+    }
+
+    List<ReplayEntry> replays(String id) {
+        return replays.getOrDefault(id, List.of());
+    }
+
+    /** Returns whether nothing replayable is left. An entry that does not say so counts only if its run delivered every record. */
+    boolean isReplayed(String id, RecordValue.Salvage salvage) {
+        return replays(id).stream()
+                .anyMatch(
+                        entry -> entry.complete() || (!isUnexplained(salvage) && entry.records() >= lost(id, salvage)));
+    }
+
+    boolean isRewindOfFailover(String id, RecordValue.Salvage salvage) {
+        return salvage.reason() == SalvageReason.REWIND && !drillRewinds.contains(id);
+    }
+
     static boolean isOfStart(RecordValue.Salvage salvage) {
         return salvage.reason() == SalvageReason.PREPARING || salvage.reason() == SalvageReason.FULL_COPY;
     }
@@ -97,7 +148,7 @@ record ReplayHistory(
         return isOfFailback(salvage) && !hasLaterFailback(salvage);
     }
 
-    private boolean hasLaterFailback(RecordValue.Salvage salvage) {
+    boolean hasLaterFailback(RecordValue.Salvage salvage) {
         return failbacks.entrySet().stream()
                 .anyMatch(one ->
                         one.getKey() > salvage.generation() && one.getValue().matches(salvage.topic()));

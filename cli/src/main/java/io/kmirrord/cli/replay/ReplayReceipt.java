@@ -2,6 +2,8 @@
 package io.kmirrord.cli.replay;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -19,6 +21,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.utils.Utils;
@@ -33,6 +36,8 @@ final class ReplayReceipt implements AutoCloseable {
      * One line. It keeps the evidence, so that every run selects the same records. Component names are stored.
      *
      * @param chosen the operator chose the range
+     * @param target empty if the run had nothing to deliver
+     * @param present see {@link LostRecords#present}; the active cluster's retention later removes that evidence
      * @param targetOffset the target's log end offset before the first record was sent
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -47,14 +52,42 @@ final class ReplayReceipt implements AutoCloseable {
             String targetId,
             long targetOffset,
             boolean done,
-            boolean chosen) {
+            boolean chosen,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) NavigableMap<Long, Long> present) {
         boolean appliesTo(Optional<Long> fromOffset) {
             return fromOffset.map(from -> from == range.from()).orElse(!chosen);
         }
 
+        Line to(String clusterName, String topic, String topicId, long offset) {
+            return new Line(
+                    crc32c,
+                    toOriginal,
+                    range,
+                    stop,
+                    records,
+                    clusterName,
+                    topic,
+                    topicId,
+                    offset,
+                    done,
+                    chosen,
+                    present);
+        }
+
         Line completed() {
             return new Line(
-                    crc32c, toOriginal, range, stop, records, cluster, target, targetId, targetOffset, true, chosen);
+                    crc32c,
+                    toOriginal,
+                    range,
+                    stop,
+                    records,
+                    cluster,
+                    target,
+                    targetId,
+                    targetOffset,
+                    true,
+                    chosen,
+                    present);
         }
     }
 

@@ -13,7 +13,7 @@ import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.ProgressLines;
 import io.kmirrord.cli.report.ReplayReport;
-import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * Replays the salvages on this host. For one thread; blocks.
  *
  * @param peer the name of the mirror's source cluster; without it, the records go to the cluster that has the salvages
- * @param ids empty for the salvages of each topic's last failback
+ * @param ids empty for the rewinds of failovers and, with a peer, the salvages of each topic's last failback
  * @param fromOffset the first offset to replay of the one salvage in {@code ids}
  */
 public record ReplayRun(
@@ -67,30 +67,30 @@ public record ReplayRun(
         if (!unknown.isEmpty()) {
             throw CliError.NO_TOPIC_MATCHES.with(mirror, Texts.some(unknown), Texts.some(known));
         }
-        if (ids.isEmpty() && peer.isEmpty()) {
-            throw CliError.NO_PEER.with(mirror, "--peer is missing");
-        }
         Predicate<String> wanted = topic -> ids.isEmpty() && (topics.isEmpty() || topics.matches(topic));
-        ClusterRoles ofPeer = peer.map(name -> rolesOfPeer(local, name)).orElse(ClusterRoles.NONE);
+        Overlaps overlaps = new Overlaps(mirror, verb());
+        ClusterRoles ofPeer = peer.map(name -> readPeer(local, name, overlaps)).orElse(ClusterRoles.NONE);
         MissingSalvages missing = call.waiter(local, LISTING, "nothing was replayed")
                 .until(
-                        () -> local.read(view ->
-                                MissingSalvages.of(view, mirror, wanted, ReplayHistory.of(view, mirror, verb()))),
+                        () -> local.read(view -> MissingSalvages.of(
+                                view, mirror, wanted, peer.isPresent(), ReplayHistory.of(view, mirror, verb()))),
                         MissingSalvages::isEmpty);
         Map<String, RecordValue.Salvage> all = local.read(view -> Salvages.of(view, mirror));
         ReplayHistory history = local.read(view -> ReplayHistory.of(view, mirror, verb()));
         SalvageSelection selection = new SalvageSelection(local.clusterId(), history, ofPeer);
-        List<SelectedSalvage> last = selection.ofLastFailback(all);
+        List<SelectedSalvage> last = selection.byDefault(all);
         List<SelectedSalvage> selected = ids.isEmpty()
-                ? last.stream()
-                        .filter(one -> wanted.test(one.salvage().topic()))
-                        .toList()
+                ? defaults(local, last, wanted)
                 : ids.stream()
                         .distinct()
-                        .map(id -> selection.named(id, local.read(view -> Salvages.one(view, mirror, id)), fromOffset))
+                        .map(id -> selection.named(id, local.read(view -> Salvages.one(view, mirror, id))))
                         .toList();
+        if (selected.isEmpty() && peer.isEmpty() && missing.isEmpty()) {
+            throw CliError.NO_PEER.with(mirror, "--peer is missing");
+        }
         TransactionReview review = new TransactionReview();
-        List<ReplayReport.Row> rows = replay(local, selection, selected, review);
+        List<ReplayReport.Row> rows =
+                replay(local, selection, selected, local.read(view -> overlaps.read(view, false)), review);
         Map<String, SelectedSalvage> related = new LinkedHashMap<>();
         Stream.concat(selected.stream(), last.stream()).forEach(one -> related.putIfAbsent(one.id(), one));
         review.complete(related.values(), history.incomplete(), local.read(this::partitions), progress());
@@ -107,12 +107,27 @@ public record ReplayRun(
                 List.copyOf(missing.pending()),
                 List.copyOf(missing.unlisted()),
                 List.copyOf(all.keySet()),
-                unmatched.isEmpty() ? List.of() : List.of("no salvage of a failback matches " + Texts.some(unmatched)),
+                unmatched.isEmpty()
+                        ? List.of()
+                        : List.of("no salvage of a failback or rewind matches " + Texts.some(unmatched)),
                 review.unexamined(),
                 unreplayed.reports(
                         unreplayed.ids().stream().filter(all::containsKey).toList(), peer));
-        record(local, history, report, review);
+        if (!dryRun) {
+            record(local, overlaps.results(), report, review);
+        }
         return report;
+    }
+
+    /** A failover's rewind is replayed on its own cluster, which must not depend on the source. */
+    private List<SelectedSalvage> defaults(Destination local, List<SelectedSalvage> all, Predicate<String> wanted) {
+        Set<UUID> standby = local.read(ClusterRoles::of).standby();
+        return all.stream()
+                .filter(one -> wanted.test(one.salvage().topic()))
+                .filter(one -> peer.isPresent()
+                        || (one.salvage().reason() == SalvageReason.REWIND
+                                && !standby.contains(one.salvage().topicId())))
+                .toList();
     }
 
     private List<String> partitions(StateView view) {
@@ -131,7 +146,7 @@ public record ReplayRun(
         return toOriginal ? ReplayHistory.TO_ORIGINAL : ReplayHistory.REPLAY;
     }
 
-    private ClusterRoles rolesOfPeer(Destination local, String name) {
+    private ClusterRoles readPeer(Destination local, String name, Overlaps overlaps) {
         Set<String> sources = local.read(view -> Stream.concat(
                         view.mirror(call.mirror()).map(RecordValue.Mirror::sourceClusterId).stream(),
                         Salvages.of(view, call.mirror()).values().stream()
@@ -146,7 +161,10 @@ public record ReplayRun(
                                 + Texts.some(sources));
             }
             try (Destination state = call.open(endpoint, false)) {
-                return state.readToEnd(ClusterRoles::of);
+                return state.readToEnd(view -> {
+                    overlaps.read(view, true);
+                    return ClusterRoles.of(view);
+                });
             }
         } catch (CliException e) {
             if (e.error() == CliError.STATE_TOPIC_MISSING) {
@@ -157,7 +175,11 @@ public record ReplayRun(
     }
 
     private List<ReplayReport.Row> replay(
-            Destination local, SalvageSelection selection, List<SelectedSalvage> selected, TransactionReview review) {
+            Destination local,
+            SalvageSelection selection,
+            List<SelectedSalvage> selected,
+            Overlaps overlaps,
+            TransactionReview review) {
         ClusterRoles own = local.read(ClusterRoles::of);
         TopicNames names = local.read(view -> view.mirror(call.mirror()))
                 .map(mirror -> TopicNames.of(mirror.config()))
@@ -170,13 +192,12 @@ public record ReplayRun(
                 RecordValue.Salvage salvage = one.salvage();
                 if (Files.notExists(Path.of(salvage.path()))
                         && Files.notExists(Path.of(salvage.path() + SalvageManifest.SUFFIX))) {
-                    rows.add(ReplayReport.Row.elsewhere(
-                            one.id(), salvage, selection.history().replayed().contains(one.id())));
+                    rows.add(ReplayReport.Row.elsewhere(one.id(), salvage, overlaps.isReplayed(one.id())));
                     continue;
                 }
                 String prefix = one.id() + " (" + (rows.size() + 1) + " of " + selected.size() + "): ";
-                SalvageReplay replay =
-                        new SalvageReplay(this, one, local.clusterId(), line -> progress.update(prefix + line));
+                SalvageReplay replay = new SalvageReplay(
+                        this, one, overlaps, local.clusterId(), line -> progress.update(prefix + line));
                 rows.add(replay.carryOut(
                         () -> active(salvage, own, selection.peer(), names, clusters), name -> named(name, clusters)));
                 replay.found().ifPresent(review::add);
@@ -222,37 +243,48 @@ public record ReplayRun(
         return endpoint.map(found -> clusters.computeIfAbsent(name, key -> new TargetCluster(name, found.config())));
     }
 
-    /** The history shows a run on another host that this host's replay is complete. */
-    private void record(Destination local, ReplayHistory history, ReplayReport report, TransactionReview review) {
-        List<ReplayReport.Row> done = report.salvages().stream()
-                .filter(row -> (row.status() == ReplayReport.Status.REPLAYED
-                                || (row.status() == ReplayReport.Status.TARGET_DELETED && !dryRun))
-                        && (row.replayed() > 0 || !history.replayed().contains(row.id())))
-                .toList();
-        if (done.isEmpty()) {
-            return;
-        }
-        Map<String, String> details = new HashMap<>(review.details());
-        done.forEach(row -> details.put(row.id(), Plural.of(row.replayed(), "record")));
-        Stamp stamp = call.stamp();
+    /** The history shows every host, and {@code salvage prune}, that a salvage has been replayed. */
+    private void record(
+            Destination local, List<Overlaps.Result> results, ReplayReport report, TransactionReview review) {
+        Map<Boolean, List<Overlaps.Result>> byCluster = results.stream()
+                .collect(Collectors.partitioningBy(result -> result.place().onPeer()));
+        List<Overlaps.Result> ofPeer = byCluster.getOrDefault(true, List.of());
         try {
-            local.write(List.of(
-                    stamp.operation(
-                            call.mirror(),
-                            verb(),
-                            done.stream()
-                                    .map(ReplayReport.Row::topic)
-                                    .distinct()
-                                    .toList()),
-                    stamp.outcome(
-                            call.mirror(),
-                            report.exitCode() == ExitCode.OK,
-                            report.summary(),
-                            stamp.nowMs(),
-                            details)));
+            record(local, byCluster.getOrDefault(false, List.of()), report, review.details());
+            if (!ofPeer.isEmpty()) {
+                try (Destination state = call.open(call.cluster().peer(peer.orElseThrow()), false)) {
+                    record(state, ofPeer, report, Map.of());
+                }
+            }
         } catch (CliException e) {
             call.note(
                     verb() + " " + call.mirror() + ": failed to record this result in the history: " + e.getMessage());
         }
+    }
+
+    private void record(
+            Destination state, List<Overlaps.Result> results, ReplayReport report, Map<String, String> transactions) {
+        Stamp stamp = call.stamp();
+        results.stream()
+                .collect(Collectors.groupingBy(result -> result.place().mirror()))
+                .forEach((mirror, some) -> {
+                    Map<String, String> details = new HashMap<>(transactions);
+                    some.forEach(result ->
+                            details.put(result.place().id(), result.entry().text()));
+                    state.write(List.of(
+                            stamp.operation(
+                                    mirror,
+                                    verb(),
+                                    some.stream()
+                                            .map(Overlaps.Result::topic)
+                                            .distinct()
+                                            .toList()),
+                            stamp.outcome(
+                                    mirror,
+                                    report.exitCode() == ExitCode.OK,
+                                    report.summary(),
+                                    stamp.nowMs(),
+                                    details)));
+                });
     }
 }

@@ -36,8 +36,7 @@ record SalvageFile(RecordValue.Salvage salvage, Consumer<String> progress) {
             if (file.size() != salvage.bytes()) {
                 throw damaged("it has " + file.size() + " bytes instead of " + salvage.bytes());
             }
-            DataInputStream in = new DataInputStream(
-                    new BufferedInputStream(Channels.newInputStream(file.position(start)), 1 << 16));
+            DataInputStream in = stream(file, start);
             long position = start;
             long shown = 0;
             while (position < salvage.bytes()) {
@@ -58,7 +57,12 @@ record SalvageFile(RecordValue.Salvage salvage, Consumer<String> progress) {
         }
     }
 
-    private RecordBatch next(DataInputStream in, long position, CRC32C crc) throws IOException {
+    static DataInputStream stream(FileChannel file, long position) throws IOException {
+        return new DataInputStream(new BufferedInputStream(Channels.newInputStream(file.position(position)), 1 << 16));
+    }
+
+    /** Reads and verifies the batch at the position of a stream. */
+    RecordBatch next(DataInputStream in, long position, CRC32C crc) throws IOException {
         try {
             long offset = in.readLong();
             int length = in.readInt();

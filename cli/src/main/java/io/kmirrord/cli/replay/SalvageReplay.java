@@ -3,6 +3,7 @@ package io.kmirrord.cli.replay;
 
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.report.ReplayReport;
+import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.permission.Scope;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -11,12 +12,14 @@ import java.nio.file.AccessDeniedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.record.internal.Record;
 import org.jspecify.annotations.Nullable;
 
 /** The replay of one salvage on this host. For one use by one thread; blocks. */
@@ -27,9 +30,11 @@ final class SalvageReplay {
     private final ReplayRun run;
     private final SelectedSalvage selected;
     private final RecordValue.Salvage salvage;
+    private final Overlaps overlaps;
     private final String originCluster;
     private final Consumer<String> progress;
     private final AtomicLong replayed = new AtomicLong();
+    private @Nullable ActiveLog activeLog;
     private @Nullable LostRecords found;
     private @Nullable String clusterName;
     private @Nullable String targetName;
@@ -37,10 +42,16 @@ final class SalvageReplay {
     /** What has become of the records of a completed replay, if the target no longer has them all. */
     private @Nullable String deleted;
 
-    SalvageReplay(ReplayRun run, SelectedSalvage selected, String originCluster, Consumer<String> progress) {
+    SalvageReplay(
+            ReplayRun run,
+            SelectedSalvage selected,
+            Overlaps overlaps,
+            String originCluster,
+            Consumer<String> progress) {
         this.run = run;
         this.selected = selected;
         this.salvage = selected.salvage();
+        this.overlaps = overlaps;
         this.originCluster = originCluster;
         this.progress = progress;
     }
@@ -97,19 +108,18 @@ final class SalvageReplay {
                 .filter(line -> line.crc32c() == salvage.crc32c())
                 .filter(line -> line.appliesTo(run.fromOffset()))
                 .toList();
-        LostRange range = lines.stream()
-                .findFirst()
-                .map(ReplayReceipt.Line::range)
-                .or(selected::range)
-                .orElseThrow(
-                        () -> new ReplayException(
-                                "it is a whole log, and the peer does not show up to which offset it was replicated;"
-                                        + " pass its ID with --from-offset and the LMO, which history --details shows on the cluster that stopped mirroring"));
-        AbortedAtStop stop = lines.isEmpty()
-                ? abortedAtStop(active.get(), range)
-                : lines.get(0).stop();
+        Optional<ReplayReceipt.Line> last = lines.stream().findFirst();
+        LostRange range = range(last);
+        AbortedAtStop stop = last.map(ReplayReceipt.Line::stop).orElseGet(() -> abortedAtStop(active.get(), range));
         progress.accept("checking the file");
-        LostRecords lost = LostRecords.of(selected, range, stop, part -> progress.accept("checking the file, " + part));
+        LostRecords lost = LostRecords.of(
+                selected,
+                range,
+                batch -> last.filter(line -> line.range().contains(batch.lastOffset(), batch.partitionLeaderEpoch()))
+                        .map(line -> LostRecords.isIn(line.present(), batch.baseOffset()))
+                        .orElseGet(() -> activeLog(active).has(batch)),
+                stop,
+                part -> progress.accept("checking the file, " + part));
         if (lost.hasMark() && selected.inferred() && lost.count() > 0) {
             throw new ReplayException(
                     "its records follow a stop on this cluster, as those of a drill do; if they are not test records, pass its ID");
@@ -119,17 +129,123 @@ final class SalvageReplay {
                 .filter(line -> line.toOriginal() == run.toOriginal() && line.records() == lost.count())
                 .findFirst();
         if (before.isPresent() && before.get().done()) {
-            clusterName = before.get().cluster();
-            targetName = before.get().target();
-            deleted = named.apply(before.get().cluster())
-                    .flatMap(cluster -> loss(cluster, before.get().target(), before.get()))
-                    .map(what -> what + " since the replay; to replay the records again, delete " + receipt.path()
-                            + " and repeat the command")
-                    .orElse(null);
-        } else if (lost.count() > 0) {
-            requireTruncated(active.get(), lost);
-            deliver(receipt, before, active.get(), lost, range, stop);
+            examineTarget(before.get(), receipt, named);
+        } else {
+            RecordSet delivered = delivered(lines, stop);
+            if (lost.countWithout(delivered, this::comparing) > 0) {
+                requireEarlierReplayed();
+                deliver(receipt, before, active.get(), lost, delivered, line(lost, range, stop));
+            } else if (!run.dryRun() && (lost.count() > 0 || !lost.present().isEmpty())) {
+                receipt.append(line(lost, range, stop).completed());
+            }
         }
+        complete(lost, range);
+    }
+
+    private LostRange range(Optional<ReplayReceipt.Line> last) {
+        return last.map(line -> line.range().withAllEpochs())
+                .or(() -> run.fromOffset().map(LostRange::startingAt))
+                .or(selected::range)
+                .orElseThrow(
+                        () -> new ReplayException(
+                                salvage.reason() == SalvageReason.REWIND
+                                        ? "it is the rewind of a drill, so the source still has its records; if the source has lost them,"
+                                                + " pass its ID with --from-offset " + salvage.fromOffset()
+                                        : "it is a whole log, and the peer does not show up to which offset it was replicated;"
+                                                + " pass its ID with --from-offset and the LMO, which history --details shows on the cluster that stopped mirroring"));
+    }
+
+    private void comparing(String part) {
+        progress.accept("comparing with earlier replays, " + part);
+    }
+
+    /** Returns the records that are not to be delivered again, whatever has become of their target. */
+    private RecordSet delivered(List<ReplayReceipt.Line> lines, AbortedAtStop stop) throws IOException {
+        RecordSet delivered = new RecordSet();
+        BiConsumer<Record, Integer> add = (record, epoch) -> delivered.add(epoch, record.offset());
+        for (ReplayReceipt.Line line : lines) {
+            if (line.done()
+                    && line.toOriginal() == run.toOriginal()
+                    && !line.range().equals(line.range().withAllEpochs())) {
+                LostRecords part = LostRecords.of(selected, line.range(), line.stop(), this::comparing);
+                if (part.count() == line.records()) {
+                    part.forEach(this::comparing, add);
+                }
+            }
+        }
+        if (run.fromOffset().isEmpty()) {
+            for (SalvageContent other :
+                    overlaps.deliveredOf(selected.id(), new SalvageFile(salvage, this::comparing))) {
+                // The other salvage lacks the markers after its end, so its replay left those transactions out.
+                LostRecords.of(
+                                selected,
+                                LostRange.startingAt(other.lostFrom()),
+                                batch -> batch.baseOffset() >= other.endOffset(),
+                                stop,
+                                this::comparing)
+                        .forEach(this::comparing, add);
+            }
+        }
+        return delivered;
+    }
+
+    private void requireEarlierReplayed() {
+        for (String id : selected.earlier()) {
+            if (!overlaps.isReplayed(id)) {
+                throw new ReplayException("it overlaps " + id
+                        + ", which has not been replayed; repeat the command after that" + " replay, or pass the ID "
+                        + selected.id() + " if the other salvage is lost or damaged");
+            }
+        }
+    }
+
+    /** A run from a later offset leaves replayable records, so the salvage stays protected. */
+    private void complete(LostRecords lost, LostRange range) throws IOException {
+        if (run.fromOffset().isPresent()
+                && selected.range()
+                        .filter(whole -> Math.max(whole.from(), salvage.fromOffset()) < range.from())
+                        .isPresent()) {
+            overlaps.partlyReplayed(selected.id(), salvage, replayed.get());
+            return;
+        }
+        // Records that the active cluster has now can be truncated later, and that salvage must not leave them out.
+        Optional<SalvageContent> content = targetName != null && lost.present().isEmpty()
+                ? Optional.of(SalvageContent.of(salvage, range.from()))
+                : Optional.empty();
+        overlaps.completed(
+                selected.id(),
+                new SalvageFile(salvage, this::comparing),
+                new ReplayEntry(replayed.get(), true, lost.withheld(), "", content));
+    }
+
+    private void examineTarget(
+            ReplayReceipt.Line done, ReplayReceipt receipt, Function<String, Optional<TargetCluster>> named) {
+        if (done.target().isEmpty()) {
+            return;
+        }
+        clusterName = done.cluster();
+        targetName = done.target();
+        deleted = named.apply(done.cluster())
+                .flatMap(cluster -> loss(cluster, done.target(), done))
+                .map(what -> what + " since the replay; to replay the records again, delete " + receipt.path()
+                        + " and repeat the command")
+                .orElse(null);
+    }
+
+    private ReplayReceipt.Line line(LostRecords lost, LostRange range, AbortedAtStop stop) {
+        return new ReplayReceipt.Line(
+                salvage.crc32c(),
+                run.toOriginal(),
+                range,
+                stop,
+                lost.count(),
+                "",
+                "",
+                "",
+                0,
+                false,
+                run.fromOffset().isPresent(),
+                lost.present());
     }
 
     /** Returns what has removed records that a run delivered; empty if the target still has them. */
@@ -157,15 +273,16 @@ final class SalvageReplay {
                 .filter(topic -> topic.hasId(salvage.topicId()) && salvage.partition() < topic.partitions());
     }
 
-    /** A stop can cancel a truncation after its salvage was written. */
-    private void requireTruncated(Active active, LostRecords lost) {
-        TopicPartition partition = new TopicPartition(active.topic(), salvage.partition());
-        if (original(active).isPresent() && active.cluster().has(partition, lost.firstBatch())) {
-            throw new ReplayException(
-                    partition + " on " + active.cluster().name() + " still has its batch at offset "
-                            + lost.firstBatch().baseOffset()
-                            + ", as after a cancelled truncation; if only later records are missing, pass its ID with --from-offset");
+    private ActiveLog activeLog(Supplier<Active> active) {
+        if (activeLog == null) {
+            Active on = active.get();
+            TopicPartition partition = new TopicPartition(on.topic(), salvage.partition());
+            activeLog = new ActiveLog(
+                    original(on).isPresent()
+                            ? (offset, bytes) -> on.cluster().batches(partition, offset, bytes)
+                            : (_, _) -> List.of());
         }
+        return activeLog;
     }
 
     private AbortedAtStop abortedAtStop(Active active, LostRange range) {
@@ -183,8 +300,8 @@ final class SalvageReplay {
             Optional<ReplayReceipt.Line> before,
             Active active,
             LostRecords lost,
-            LostRange range,
-            AbortedAtStop stop)
+            RecordSet delivered,
+            ReplayReceipt.Line evidence)
             throws IOException {
         TargetCluster cluster = active.cluster();
         TopicPartition target = new TopicPartition(target(active), salvage.partition());
@@ -199,35 +316,28 @@ final class SalvageReplay {
                     + " does not have what it delivered; to send those records again, delete " + receipt.path());
         }
         if (existing.isEmpty() && run.dryRun()) {
-            replayed.set(lost.count());
+            replayed.set(lost.countWithout(delivered, this::comparing));
             return;
         }
         TargetTopic topic = existing.orElseGet(() -> cluster.create(TargetTopic.recovered(
                 target.topic(), target.partition(), cluster.topic(active.topic()), lost.largestBytes())));
-        Delivery delivery = new Delivery(salvage, cluster, target, progress);
+        Delivery delivery = new Delivery(salvage, cluster, target, delivered, progress);
         long end = cluster.logEnd(target);
         long earliest = topic.hasId(salvage.topicId())
                 ? Math.min(
-                        range.from(),
+                        evidence.range().from(),
                         before.map(ReplayReceipt.Line::targetOffset).orElse(end))
                 : 0;
         delivery.search(Math.max(earliest, cluster.logStart(target)), end);
         if (run.dryRun()) {
-            replayed.set(delivery.countMissing(lost));
+            replayed.set(lost.countWithout(delivered, this::comparing));
             return;
         }
-        ReplayReceipt.Line line = new ReplayReceipt.Line(
-                salvage.crc32c(),
-                run.toOriginal(),
-                range,
-                stop,
-                lost.count(),
+        ReplayReceipt.Line line = evidence.to(
                 cluster.name(),
                 target.topic(),
                 topic.description().topicId().toString(),
-                before.map(ReplayReceipt.Line::targetOffset).orElse(end),
-                false,
-                run.fromOffset().isPresent());
+                before.map(ReplayReceipt.Line::targetOffset).orElse(end));
         receipt.append(line);
         delivery.send(lost, topic, originCluster, replayed);
         receipt.append(line.completed());

@@ -14,17 +14,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the salvages of each topic's last failback. A manifest before 0.7.0 does not distinguish them from a drill's, so the evidence is the peer's last
+ * Finds the salvages of each topic's last failback, and the rewinds of failovers. A manifest before 0.7.0 does not distinguish a failback from a drill, so its evidence is the peer's last
  * stop, which a later one replaces, and the history, which lacks a failback that was interrupted or made with a start. Pure.
  *
  * @param clusterId of the cluster that has the salvages
  */
 record SalvageSelection(String clusterId, ReplayHistory history, ClusterRoles peer) {
-    List<SelectedSalvage> ofLastFailback(Map<String, RecordValue.Salvage> salvages) {
+    List<SelectedSalvage> byDefault(Map<String, RecordValue.Salvage> salvages) {
         List<SelectedSalvage> selected = new ArrayList<>();
-        Map<String, List<RecordValue.Salvage>> byPartition = new HashMap<>();
+        Map<String, List<SelectedSalvage>> byCommand = new HashMap<>();
         salvages.entrySet().stream()
-                .filter(one -> isOfLastFailback(one.getValue()))
+                .filter(one ->
+                        isOfLastFailback(one.getValue()) || history.isRewindOfFailover(one.getKey(), one.getValue()))
                 .sorted(Map.Entry.comparingByValue(Comparator.comparing(RecordValue.Salvage::topic)
                         .thenComparingInt(RecordValue.Salvage::partition)
                         .thenComparingLong(RecordValue.Salvage::generation)
@@ -32,27 +33,43 @@ record SalvageSelection(String clusterId, ReplayHistory history, ClusterRoles pe
                         .thenComparingLong(RecordValue.Salvage::atMs)))
                 .forEachOrdered(one -> {
                     RecordValue.Salvage salvage = one.getValue();
-                    List<RecordValue.Salvage> earlier = byPartition.computeIfAbsent(
-                            salvage.topicId() + "/" + salvage.partition() + "/" + salvage.generation(),
-                            key -> new ArrayList<>());
-                    // The partition has been fenced since its first salvage, so later records came from the peer.
-                    Optional<LostRange> range = range(salvage)
-                            .or(() ->
-                                    earlier.stream().findAny().map(first -> LostRange.startingAt(salvage.endOffset())));
-                    selected.add(new SelectedSalvage(
-                            one.getKey(), salvage, range, List.copyOf(earlier), !history.isOfFailback(salvage)));
-                    earlier.add(salvage);
+                    List<SelectedSalvage> earlier = byCommand.computeIfAbsent(
+                            salvage.topicId() + "/" + salvage.partition() + "/" + salvage.generation() + "/"
+                                    + ReplayHistory.isOfStart(salvage),
+                            _ -> new ArrayList<>());
+                    earlier.add(after(earlier, one.getKey(), salvage));
+                    selected.add(earlier.getLast());
                 });
         return selected;
     }
 
-    SelectedSalvage named(String id, RecordValue.Salvage salvage, Optional<Long> fromOffset) {
+    private SelectedSalvage after(List<SelectedSalvage> earlier, String id, RecordValue.Salvage salvage) {
+        // The partition has been fenced since its first salvage, so the later records of a whole log came from the
+        // peer.
+        boolean fenced = !earlier.isEmpty()
+                && salvage.reason() == SalvageReason.FULL_COPY
+                && salvage.origin().lmo() < 0;
         return new SelectedSalvage(
-                id, salvage, fromOffset.map(LostRange::startingAt).or(() -> range(salvage)), List.of(), false);
+                id,
+                salvage,
+                fenced ? Optional.of(LostRange.startingAt(salvage.endOffset())) : range(salvage),
+                earlier.stream()
+                        .filter(other -> other.salvage().fromOffset() < salvage.endOffset()
+                                && salvage.fromOffset() < other.salvage().endOffset())
+                        .map(SelectedSalvage::id)
+                        .toList(),
+                ReplayHistory.isOfStart(salvage) && !salvage.origin().isFailback() && !history.isOfFailback(salvage));
+    }
+
+    SelectedSalvage named(String id, RecordValue.Salvage salvage) {
+        return new SelectedSalvage(
+                id, salvage, history.drillRewinds().contains(id) ? Optional.empty() : range(salvage), List.of(), false);
     }
 
     private boolean isOfLastFailback(RecordValue.Salvage salvage) {
-        return failover(salvage).isPresent() || history.isOfLastFailback(salvage);
+        return failover(salvage).isPresent()
+                || history.isOfLastFailback(salvage)
+                || (salvage.origin().isFailback() && !history.hasLaterFailback(salvage));
     }
 
     /** Returns the peer's stop if it preceded the salvage, and no stop of this cluster, which starts a new epoch block, is between them. */
@@ -79,8 +96,17 @@ record SalvageSelection(String clusterId, ReplayHistory history, ClusterRoles pe
                 ? Optional.of(new Position(clusterId, origin.lme(), origin.lmo(), origin.stopEpoch(), 0))
                 : failover(salvage);
         if (salvage.reason() == SalvageReason.FULL_COPY) {
+            Optional<LostRange> ofManifest =
+                    Optional.of(origin.lmo()).filter(lmo -> lmo >= 0).map(LostRange::startingAt);
+            if (origin.command().isEmpty() && ofManifest.isPresent()) {
+                return ofManifest;
+            }
+            // A start without an earlier stop replaces a log of which no record is known to be the source's.
             return failover.map(stop -> LostRange.of(stop.lmo(), stop))
-                    .or(() -> Optional.of(origin.lmo()).filter(lmo -> lmo >= 0).map(LostRange::startingAt));
+                    .or(() -> ofManifest)
+                    .or(() -> history.command(salvage).equals(SalvageOrigin.START)
+                            ? Optional.of(LostRange.startingAt(salvage.fromOffset()))
+                            : Optional.empty());
         }
         return Optional.of(failover.map(stop -> LostRange.of(salvage.fromOffset(), stop))
                 .orElse(LostRange.startingAt(salvage.fromOffset())));

@@ -8,18 +8,10 @@ import java.util.Optional;
 /**
  * A salvage to replay. Immutable.
  *
- * @param range empty for a whole log whose LMO is no longer recorded
- * @param earlier the same failback's earlier salvages of the partition; each offset is left to the first that has it, whatever its host
- * @param inferred neither the operator nor the history says that it is to be replayed; only the position of a stop does
+ * @param range empty if only the operator can choose it: for a whole log whose LMO is no longer recorded, and the rewind of a drill
+ * @param earlier ids of the same command's earlier salvages with some of its offsets; they are replayed first, because runs on two hosts
+ *     would otherwise both deliver those records
+ * @param inferred neither the operator, the manifest nor the history says that it is to be replayed; only the position of a stop does
  */
 record SelectedSalvage(
-        String id,
-        RecordValue.Salvage salvage,
-        Optional<LostRange> range,
-        List<RecordValue.Salvage> earlier,
-        boolean inferred) {
-    boolean isInEarlier(long offset) {
-        return !earlier.isEmpty()
-                && earlier.stream().anyMatch(other -> offset >= other.fromOffset() && offset < other.endOffset());
-    }
-}
+        String id, RecordValue.Salvage salvage, Optional<LostRange> range, List<String> earlier, boolean inferred) {}

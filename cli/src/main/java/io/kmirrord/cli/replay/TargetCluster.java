@@ -59,7 +59,7 @@ final class TargetCluster implements AutoCloseable {
     /** The last version that names topics. */
     private static final short FETCH_VERSION = 12;
 
-    private static final int FETCH_BYTES = 4 << 20;
+    static final int FETCH_BYTES = 4 << 20;
     private static final Duration BACKOFF = Duration.ofMillis(200);
 
     private final String name;
@@ -159,21 +159,15 @@ final class TargetCluster implements AutoCloseable {
         });
     }
 
-    /** Returns whether the log has the same batch at the same offset. */
-    boolean has(TopicPartition partition, RecordBatch batch) {
+    /** See {@link ActiveLog.Reader#batches}. */
+    List<RecordBatch> batches(TopicPartition partition, long offset, int bytes) {
         try {
-            RecordBatch found = Utils.toList(FetchResponse.recordsOrFail(retrying(
-                                    () -> fetch(partition, batch.baseOffset(), IsolationLevel.READ_UNCOMMITTED, 1)))
-                            .batches())
-                    .stream()
-                    .findFirst()
-                    .orElse(null);
-            return found != null
-                    && found.baseOffset() == batch.baseOffset()
-                    && found.partitionLeaderEpoch() == batch.partitionLeaderEpoch()
-                    && found.checksum() == batch.checksum();
-        } catch (OffsetOutOfRangeException e) {
-            return false;
+            return List.copyOf(Utils.toList(FetchResponse.recordsOrFail(
+                            retrying(() -> fetch(partition, offset, IsolationLevel.READ_UNCOMMITTED, bytes)))
+                    .batches()));
+        } catch (OffsetOutOfRangeException _) {
+            long start = logStart(partition);
+            return offset < start ? batches(partition, start, bytes) : List.of();
         }
     }
 

@@ -59,8 +59,7 @@ final class TransactionParts {
         long producerId = batch.producerId();
         if (!batch.isTransactional()
                 || !incomplete.containsKey(producerId)
-                || !range.contains(batch.lastOffset(), batch.partitionLeaderEpoch())
-                || selected.isInEarlier(batch.lastOffset())) {
+                || !range.contains(batch.lastOffset(), batch.partitionLeaderEpoch())) {
             return;
         }
         if (batch.isControlBatch()) {

@@ -4,8 +4,8 @@ package io.kmirrord.cli.replay;
 import io.kmirrord.cli.facts.Salvages;
 import io.kmirrord.cli.report.LostRecordsReport;
 import io.kmirrord.cli.report.SalvageRow;
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.SalvageOrigin;
-import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -13,6 +13,7 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,15 +21,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Finds the salvages of a mirror whose records a failover lost, and that no replay has recovered. Needs neither the files nor the peer. Immutable. */
+/** Finds the salvages of a mirror that may have the only copy of acknowledged records (I9). Needs neither the files nor the peer. Immutable. */
 public final class UnreplayedSalvages {
     private final String mirror;
     private final Map<String, RecordValue.Salvage> salvages;
     private final ReplayHistory history;
-    private final Set<String> replayed = new HashSet<>();
+    private final ReplayHistory toOriginal;
+    private final Set<UUID> standby = new HashSet<>();
     private final String peer;
 
     /**
@@ -40,17 +43,30 @@ public final class UnreplayedSalvages {
         this.mirror = mirror;
         salvages = Salvages.of(view, mirror);
         history = ReplayHistory.of(view, mirror, ReplayHistory.REPLAY);
-        replayed.addAll(history.replayed());
-        replayed.addAll(
-                ReplayHistory.of(view, mirror, ReplayHistory.TO_ORIGINAL).replayed());
+        toOriginal = ReplayHistory.of(view, mirror, ReplayHistory.TO_ORIGINAL);
+        view.topics(mirror).values().stream()
+                .filter(topic -> topic.state() != Desired.STOPPED || view.isDrilled(topic))
+                .flatMap(topic -> Stream.ofNullable(topic.topicId()))
+                .forEach(standby::add);
         peer = view.mirror(mirror)
                 .map(definition -> definition.config().get(SourceSettings.PROFILE))
                 .orElse("SOURCE");
     }
 
-    /** Returns the ids, in order. */
+    /** Returns the ids of those with replayable records, in order. */
     public List<String> ids() {
         return salvages.keySet().stream().filter(id -> replayable(id) > 0).toList();
+    }
+
+    /** Returns the ids of the others that may have the only copy of records, which no replay would deliver by default. */
+    public List<String> withheld() {
+        return salvages.keySet().stream()
+                .filter(id -> replayable(id) == 0)
+                .filter(id -> isReplayed(id)
+                        ? Stream.concat(history.replays(id).stream(), toOriginal.replays(id).stream())
+                                .anyMatch(entry -> entry.withheld() > 0)
+                        : history.isUnexplained(salvage(id)))
+                .toList();
     }
 
     /** Returns the row of one of the mirror's salvages. */
@@ -63,19 +79,16 @@ public final class UnreplayedSalvages {
         return Objects.requireNonNull(salvages.get(id));
     }
 
+    private boolean isReplayed(String id) {
+        return history.isReplayed(id, salvage(id)) || toOriginal.isReplayed(id, salvage(id));
+    }
+
     private long replayable(String id) {
-        RecordValue.Salvage salvage = salvage(id);
-        if (replayed.contains(id) || !history.command(salvage).equals(SalvageOrigin.FAILBACK)) {
-            return 0;
-        }
-        long lost = salvage.reason() == SalvageReason.FULL_COPY
-                ? salvage.endOffset() - salvage.origin().lmo()
-                : salvage.records();
-        return Math.max(0, Math.min(salvage.records(), lost));
+        return isReplayed(id) ? 0 : history.lost(id, salvage(id));
     }
 
     /**
-     * Returns the commands that replay some of the {@link #ids}: one for each topic's last failback, and one per host for the others.
+     * Returns the commands that replay some of the {@link #ids}: one for those that a replay selects by default, and one per host for the others.
      *
      * @param peerName of the mirror's source; empty to use the name of its profile
      */
@@ -95,20 +108,36 @@ public final class UnreplayedSalvages {
     }
 
     private List<LostRecordsReport> reports(Collection<String> ids, String program, Optional<String> peerName) {
-        String option = " --peer " + Commands.word(peerName.orElse(peer));
-        String replay = program + " salvage replay " + mirror;
-        Map<Boolean, List<String>> byDefault =
-                ids.stream().collect(Collectors.partitioningBy(id -> history.isOfLastFailback(salvage(id))));
+        Map<Command, List<String>> byCommand =
+                new TreeMap<>(Comparator.comparing(Command::host).thenComparing(Command::options));
+        ids.forEach(id -> byCommand
+                .computeIfAbsent(command(id, peerName), _ -> new ArrayList<>())
+                .add(id));
         List<LostRecordsReport> reports = new ArrayList<>();
-        List<String> last = byDefault.getOrDefault(true, List.of());
-        if (!last.isEmpty()) {
-            reports.add(report(last, replay + option));
-        }
-        byDefault.getOrDefault(false, List.of()).stream()
-                .collect(Collectors.groupingBy(id -> salvage(id).host(), TreeMap::new, Collectors.toList()))
-                .values()
-                .forEach(onHost -> reports.add(report(onHost, replay + " " + String.join(" ", onHost) + option)));
+        byCommand.forEach((command, some) -> reports.add(report(
+                some,
+                program + " salvage replay " + mirror + (command.host().isEmpty() ? "" : " " + String.join(" ", some))
+                        + command.options())));
         return reports;
+    }
+
+    /** @param host empty for a command without ids, which is the same on every host */
+    private record Command(String host, String options) {}
+
+    private Command command(String id, Optional<String> peerName) {
+        RecordValue.Salvage salvage = salvage(id);
+        // After a failover the source is usually unreachable, and a command that names it would fail.
+        boolean withPeer = peerName.isPresent()
+                || standby.contains(salvage.topicId())
+                || history.command(salvage).equals(SalvageOrigin.FAILBACK);
+        // The rest of an incomplete replay goes to the same target.
+        boolean original =
+                history.replays(id).isEmpty() && !toOriginal.replays(id).isEmpty();
+        boolean byDefault = !original && (history.isOfLastFailback(salvage) || history.isRewindOfFailover(id, salvage));
+        return new Command(
+                byDefault ? "" : "on " + salvage.host(),
+                (withPeer ? " --peer " + Commands.word(peerName.orElse(peer)) : "")
+                        + (original ? " --to-original" : ""));
     }
 
     private LostRecordsReport report(List<String> ids, String command) {

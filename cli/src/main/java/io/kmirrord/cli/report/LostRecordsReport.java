@@ -6,10 +6,10 @@ import io.kmirrord.statemachine.settings.Plural;
 import java.util.List;
 
 /**
- * Salvages of failbacks on one cluster that have not been replayed, and that one command replays. They are the only copy of their
+ * Salvages on one cluster that have not been replayed, and that one command replays. They may be the only copy of their
  * records. Immutable.
  *
- * @param mirror whose failback made them
+ * @param mirror that made them
  * @param records an upper bound, because it includes transaction markers and aborted records
  * @param salvages their ids
  * @param command to run on each of the hosts
@@ -19,8 +19,8 @@ public record LostRecordsReport(
 
     /** Returns a clause that states the records. */
     public String text() {
-        return "up to " + Plural.of(records, "record") + " in " + Plural.of(salvages.size(), "salvage")
-                + " of a failback " + (records == 1 ? "has" : "have") + " not been replayed";
+        return "up to " + Plural.of(records, "record") + " in " + Plural.of(salvages.size(), "salvage") + " "
+                + (records == 1 ? "has" : "have") + " not been replayed";
     }
 
     /** Returns a clause with the command. */

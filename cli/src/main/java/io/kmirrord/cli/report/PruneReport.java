@@ -13,8 +13,10 @@ import java.util.stream.Collectors;
  *
  * @param salvages that were chosen
  * @param skipped those that are old enough, but have not been replayed
+ * @param withheld ids of the others that are old enough, but may have the only copy of records that a replay leaves out
  */
-public record PruneReport(String verb, String mirror, List<Row> salvages, List<LostRecordsReport> skipped)
+public record PruneReport(
+        String verb, String mirror, List<Row> salvages, List<LostRecordsReport> skipped, List<String> withheld)
         implements Report {
 
     /** Outcome for a salvage. */
@@ -38,8 +40,8 @@ public record PruneReport(String verb, String mirror, List<Row> salvages, List<L
     public record Row(String id, int node, String host, long bytes, Result result, String reason) {}
 
     /** Returns the same report with the skipped salvages. */
-    public PruneReport with(List<LostRecordsReport> unreplayed) {
-        return new PruneReport(verb, mirror, salvages, unreplayed);
+    public PruneReport with(List<LostRecordsReport> unreplayed, List<String> others) {
+        return new PruneReport(verb, mirror, salvages, unreplayed, others);
     }
 
     @Override
@@ -82,7 +84,13 @@ public record PruneReport(String verb, String mirror, List<Row> salvages, List<L
         for (LostRecordsReport lost : skipped) {
             lines.add("skipped " + String.join(", ", lost.salvages()) + ": " + lost.text() + "; " + lost.next());
         }
-        if (!skipped.isEmpty()) {
+        if (!withheld.isEmpty()) {
+            lines.add("skipped " + String.join(", ", withheld)
+                    + ": a replay leaves out incomplete transactions and whole logs without an LMO, so no other copy may exist;"
+                    + " to read the records, run `mirrorctl salvage export " + mirror + " " + withheld.getFirst()
+                    + " --to exported` on the salvage's host");
+        }
+        if (!skipped.isEmpty() || !withheld.isEmpty()) {
             lines.add("to delete such a salvage and its records permanently, pass its ID");
         }
         return String.join(System.lineSeparator(), lines);

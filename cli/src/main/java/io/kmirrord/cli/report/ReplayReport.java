@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param replayed the records that this run delivered, or would deliver
  * @param pendingPartitions their truncation is unfinished, so they may have no salvage yet
  * @param unlistedPartitions they were truncated, but their salvage is neither listed nor recorded as replayed
- * @param otherSalvages ids of those that do not belong to their topic's last failback
+ * @param otherSalvages ids of those that the run did not select
  * @param unexaminedPartitions the transactions may also have written to them: this host has no readable salvage of them
  * @param earlierFailbacks those of the other salvages whose records are still to be replayed
  */
@@ -65,7 +65,7 @@ public record ReplayReport(
     /**
      * One salvage. A count is null if it was not measured.
      *
-     * @param mirrored the records that the mirror had replicated, in either direction
+     * @param mirrored the records that are below LMO, or that the active cluster has
      */
     public record Row(
             String id,
@@ -167,7 +167,7 @@ public record ReplayReport(
     public String summary() {
         return "salvage replay " + mirror + ": "
                 + (salvages.isEmpty()
-                        ? "found no salvage of a failback"
+                        ? "found no salvage of a failback or rewind"
                         : (dryRun ? "would replay " : "replayed ") + Plural.of(replayed, "record"))
                 + (failed() == 0 ? "" : "; " + Plural.of(failed(), "salvage") + " failed")
                 + (count(Status.TARGET_DELETED) == 0
@@ -210,8 +210,7 @@ public record ReplayReport(
                             + ": no salvage is listed, because it is damaged or pruned, or its daemon is down; check the daemons and their logs");
         }
         lines.addAll(notes);
-        earlierFailbacks.forEach(
-                earlier -> lines.add("left out an earlier failback: " + earlier.text() + "; " + earlier.next()));
+        earlierFailbacks.forEach(earlier -> lines.add("left out: " + earlier.text() + "; " + earlier.next()));
         int others = otherSalvages.size()
                 - earlierFailbacks.stream()
                         .mapToInt(earlier -> earlier.salvages().size())

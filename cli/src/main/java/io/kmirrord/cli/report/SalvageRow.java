@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param saved UTC
  * @param command that made the truncation; null if it was automatic or is unknown
  * @param lmo the first offset that the other cluster did not have at the preceding stop; null if unknown
- * @param replayable an upper bound of a failback's records that have not been replayed; 0 for any other salvage
+ * @param replayable an upper bound of the lost records that have not been replayed; 0 for those of a drill
  */
 public record SalvageRow(
         String mirror,

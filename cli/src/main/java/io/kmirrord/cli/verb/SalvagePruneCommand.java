@@ -11,6 +11,7 @@ import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.progress.ProgressLines;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.replay.UnreplayedSalvages;
+import io.kmirrord.cli.report.LostRecordsReport;
 import io.kmirrord.cli.report.PruneReport;
 import io.kmirrord.cli.report.PruneReport.Result;
 import io.kmirrord.cli.report.PruneReport.Row;
@@ -19,12 +20,16 @@ import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.PruneOutcome;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -54,7 +59,7 @@ final class SalvagePruneCommand extends MirrorVerb {
             names = "--older-than",
             paramLabel = "DURATION",
             description =
-                    "Delete all salvages of the mirror that are older than this, such as 30d or 12h, except those of a failback that were not replayed.")
+                    "Delete all salvages of the mirror that are older than this, such as 30d or 12h, except those that may have the only copy of records.")
     private Optional<String> olderThan = Optional.empty();
 
     /** Returns the parser of the command, with the options that all changes have. */
@@ -72,16 +77,11 @@ final class SalvagePruneCommand extends MirrorVerb {
         checkArguments();
         try (var destination = open(false)) {
             var plan = plan(stamp, invocation().daemonsNowMs(destination));
-            var chosen = destination.readToEnd(view -> {
-                var unreplayed = new UnreplayedSalvages(view, mirror);
-                var decided = plan.decide(view, stamp, unreplayed.ids());
-                return Map.entry(decided, unreplayed.reports(decided.skipped(), Optional.empty()));
-            });
-            var decision = chosen.getKey();
-            var skipped = chosen.getValue();
+            var chosen = destination.readToEnd(view -> choose(view, plan, stamp));
+            var decision = chosen.decision();
             if (mode().dryRun()) {
                 return print(report(decision, (key, request) -> new Answer(Result.WOULD_DELETE, Map.of(), ""))
-                        .with(skipped));
+                        .with(chosen.unreplayed(), chosen.withheld()));
             }
             destination.write(decision.records());
             var report = mode().waits()
@@ -95,8 +95,24 @@ final class SalvagePruneCommand extends MirrorVerb {
                         context().clock().millis(),
                         Map.of())));
             }
-            return print(report.with(skipped));
+            return print(report.with(chosen.unreplayed(), chosen.withheld()));
         }
+    }
+
+    private record Chosen(PrunePlan.Decision decision, List<LostRecordsReport> unreplayed, List<String> withheld) {}
+
+    private Chosen choose(StateView view, PrunePlan plan, Stamp stamp) {
+        var salvages = new UnreplayedSalvages(view, mirror);
+        var withheld = salvages.withheld();
+        var decision = plan.decide(
+                view,
+                stamp,
+                Stream.concat(salvages.ids().stream(), withheld.stream()).toList());
+        var skipped = decision.skipped().stream().collect(Collectors.partitioningBy(Set.copyOf(withheld)::contains));
+        return new Chosen(
+                decision,
+                salvages.reports(skipped.getOrDefault(false, List.of()), Optional.empty()),
+                skipped.getOrDefault(true, List.of()));
     }
 
     private void checkArguments() {
@@ -174,7 +190,7 @@ final class SalvagePruneCommand extends MirrorVerb {
                 rows.add(row(id, Objects.requireNonNull(decision.chosen().get(id)), answer));
             }
         });
-        return new PruneReport(VERB, mirror, rows, List.of());
+        return new PruneReport(VERB, mirror, rows, List.of(), List.of());
     }
 
     private static Row row(String id, RecordValue.Salvage salvage, Answer answer) {

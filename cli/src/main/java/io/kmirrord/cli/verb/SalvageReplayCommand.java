@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "replay",
         description = {
-            "Produces the records that a failback salvaged to the active cluster.",
+            "Produces salvaged records to the active cluster.",
             "They go to TOPIC.recovered. Run the command on each host that stores salvages, as root or as the daemon's user. It is safe to repeat."
         })
 final class SalvageReplayCommand extends MirrorVerb {
@@ -24,13 +24,15 @@ final class SalvageReplayCommand extends MirrorVerb {
             index = "1..*",
             paramLabel = "ID",
             arity = "0..*",
-            description = "Salvage IDs, as shown by salvage list; default those of each topic's last failback.")
+            description =
+                    "Salvage IDs, as shown by salvage list; default those of each topic's last failback and of consistent failovers.")
     private List<String> ids = List.of();
 
     @Option(
             names = "--peer",
             paramLabel = "NAME",
-            description = "Name of the mirror's source cluster. Optional if you pass IDs and this cluster is active.")
+            description =
+                    "Name of the mirror's source cluster. Optional if this cluster is active, except to select a failback's salvages.")
     private Optional<String> peer = Optional.empty();
 
     @Mixin

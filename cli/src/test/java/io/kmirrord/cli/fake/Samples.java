@@ -191,7 +191,7 @@ public final class Samples {
                         "host-" + node,
                         "/var/lib/kmirrord/salvage/" + mirror + "/" + id + ".log",
                         FakeCluster.NOW_MS - ageMs,
-                        SalvageOrigin.NONE));
+                        SalvageOrigin.NONE.of(SalvageOrigin.END_DRILL)));
     }
 
     public static StateRecord heartbeat(int node, long ageMs) {

@@ -4,24 +4,29 @@ package io.kmirrord.cli.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.decision.EpochBlocks;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
@@ -83,14 +88,30 @@ final class LostRecordsTest {
                 SalvageOrigin.NONE);
     }
 
-    private static LostRecords read(
-            RecordValue.Salvage salvage, long lmo, AbortedAtStop stop, RecordValue.Salvage... earlier)
+    /** @param active the log of the active cluster */
+    private static LostRecords read(RecordValue.Salvage salvage, long lmo, AbortedAtStop stop, RecordBatch... active)
             throws IOException {
+        ActiveLog log = new ActiveLog((offset, _) -> Stream.of(active)
+                .filter(batch -> batch.lastOffset() >= offset)
+                .limit(2)
+                .toList());
         return LostRecords.of(
-                new SelectedSalvage("id", salvage, Optional.empty(), List.of(earlier), false),
-                new LostRange(lmo, 0, STOP),
+                new SelectedSalvage("id", salvage, Optional.empty(), List.of(), false),
+                LostRange.of(lmo, new Position("west", 0, lmo, STOP, 0)),
+                log::has,
                 stop,
                 line -> {});
+    }
+
+    private RecordBatch batch(int index) {
+        return Utils.toList(MemoryRecords.readableRecords(ByteBuffer.wrap(log.toByteArray()))
+                        .batches())
+                .get(index);
+    }
+
+    private static RecordBatch other(long offset, int leaderEpoch) {
+        return MemoryRecords.withRecords(offset, Compression.NONE, leaderEpoch, new SimpleRecord(2, new byte[2]))
+                .firstBatch();
     }
 
     private static void requireResult(LostRecords lost, List<Long> offsets, String... transactions) throws IOException {
@@ -123,6 +144,8 @@ final class LostRecordsTest {
                 "TORN 2:6-9",
                 "UNKNOWN 3:18-18",
                 "UNKNOWN 4:8-9");
+        assertThat(read(saved(), 10, new AbortedAtStop(Map.of(1L, 4L), true)).withheld())
+                .isEqualTo(2);
         requireResult(
                 read(saved(), 10, AbortedAtStop.UNKNOWN),
                 List.of(10L, 13L, 15L),
@@ -150,17 +173,67 @@ final class LostRecordsTest {
         marker(1, ControlRecordType.ABORT);
         plain();
 
-        requireResult(read(saved(), 1, new AbortedAtStop(Map.of(1L, 0L), true)), List.of());
+        requireResult(read(saved(), 1, new AbortedAtStop(Map.of(1L, 0L), true), batch(1), batch(2)), List.of());
     }
 
     @Test
-    void recordsOfAnUncleanLeaderBelowLmoAreReplayedFromOneSalvage() throws IOException {
+    void aBatchOfThePeersStopEpochIsReplayedUnlessTheActiveClusterHasIt() throws IOException {
+        plain();
+        epoch = STOP;
+        for (int i = 0; i < 5; i++) {
+            plain();
+        }
+
+        requireResult(read(saved(), 0, NONE_OPEN), List.of(0L, 1L, 2L, 3L, 4L, 5L));
+        LostRecords lost =
+                read(saved(), 0, NONE_OPEN, other(0, STOP), other(1, STOP), batch(3), batch(4), other(5, STOP + 1));
+        requireResult(lost, List.of(0L, 1L, 2L, 5L));
+        assertThat(lost.mirrored()).isEqualTo(2);
+        assertThat(lost.present()).isEqualTo(Map.of(3L, 5L));
+    }
+
+    @Test
+    void aSalvageContainsAnotherOnlyIfTheBytesAreEqual() throws IOException {
+        plain();
+        plain();
+        SalvageContent prefix = SalvageContent.of(saved());
+        SalvageContent sameOffsets =
+                new SalvageContent(prefix.topicId(), 0, 0, 2, prefix.bytes(), prefix.crc32c() ^ 1, 0);
+        plain();
+
+        assertThat(SalvageContent.within(new SalvageFile(saved(), _ -> {}), List.of(prefix, sameOffsets)))
+                .containsExactly(prefix);
+        ReplayEntry entry = new ReplayEntry(2, true, 3, "orders-0/1-2-3", Optional.of(prefix));
+        assertThat(ReplayEntry.parse(entry.text())).contains(entry);
+    }
+
+    @Test
+    void aCursorFindsRecordsInAnyOrder() throws IOException {
+        for (int i = 0; i < 10; i++) {
+            append(MemoryRecords.withRecords(
+                    next,
+                    Compression.NONE,
+                    7,
+                    new SimpleRecord(i, new byte[50_000]),
+                    new SimpleRecord(i, new byte[50_000])));
+            next += 2;
+        }
+        try (SalvageCursor cursor = new SalvageCursor(new SalvageFile(saved(), _ -> {}))) {
+            for (long offset : List.of(1L, 1L, 0L, 2L, 28L, 29L, 15L, 16L, 3L, 27L)) {
+                assertThat(cursor.find(7, offset).map(record -> record.timestamp()))
+                        .isEqualTo(offset % 3 == 2 ? Optional.empty() : Optional.of(offset / 3));
+            }
+            assertThat(cursor.find(8, 27)).isEmpty();
+        }
+    }
+
+    @Test
+    void recordsOfAnUncleanLeaderBelowLmoAreReplayed() throws IOException {
         plain();
         epoch = 1;
         plain();
 
         requireResult(read(saved(), 5, NONE_OPEN), List.of(1L));
-        requireResult(read(saved(), 5, NONE_OPEN, saved()), List.of());
     }
 
     @Test
@@ -190,7 +263,8 @@ final class LostRecordsTest {
                 "i",
                 5,
                 false,
-                true);
+                true,
+                new TreeMap<>());
         assertThat(line.appliesTo(Optional.of(3L))).isTrue();
         assertThat(line.appliesTo(Optional.empty())).isFalse();
         try (ReplayReceipt receipt = new ReplayReceipt(saved(), false)) {

@@ -2,6 +2,7 @@
 package io.kmirrord.cli.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.statemachine.Position;
@@ -12,12 +13,13 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class SalvageSelectionTest {
     private static final int BLOCK = EpochBlocks.BLOCK;
@@ -63,8 +65,8 @@ final class SalvageSelectionTest {
                 Stream.of(failbacks).collect(Collectors.toMap(at -> at, at -> Patterns.parse(List.of("orders"))));
         return new SalvageSelection(
                 "west",
-                new ReplayHistory(recorded, Set.of(), Set.of(), Set.of()),
-                new ClusterRoles(Map.of(), Set.of(), Map.of(TOPIC, Map.of(0, ofPeer))));
+                new ReplayHistory(recorded, Set.of(), Set.of("rewind"), Map.of(), Set.of()),
+                new ClusterRoles(Map.of(), Set.of(), Map.of(TOPIC, Map.of(0, ofPeer)), Map.of()));
     }
 
     @Test
@@ -79,38 +81,33 @@ final class SalvageSelectionTest {
 
     @Test
     void withoutAHistoryThePeersStopDistinguishesAFailbackFromDrills() {
-        List<SelectedSalvage> selected = selection(FAILOVER).ofLastFailback(SALVAGES);
+        List<SelectedSalvage> selected = selection(FAILOVER).byDefault(SALVAGES);
 
         assertThat(selected).map(SelectedSalvage::id).containsExactly("tail", "whole");
-        assertThat(selected.get(1).range()).contains(new LostRange(50, 2 * BLOCK, 3 * BLOCK));
-        assertThat(selected).map(one -> one.isInEarlier(50)).containsExactly(false, true);
+        assertThat(selected).map(one -> one.range().orElseThrow().from()).containsExactly(50L, 60L);
+        assertThat(selected).map(SelectedSalvage::earlier).containsExactly(List.of(), List.of("tail"));
     }
 
     @Test
     void afterALaterStopOfThePeerOnlyTheHistoryIdentifiesAFailback() {
-        assertThat(selection(LATER_DRILL).ofLastFailback(SALVAGES)).isEmpty();
-        assertThat(selection(LATER_DRILL, 200L).ofLastFailback(SALVAGES))
+        assertThat(selection(LATER_DRILL).byDefault(SALVAGES)).isEmpty();
+        assertThat(selection(LATER_DRILL, 200L).byDefault(SALVAGES))
                 .map(one -> one.range().orElseThrow().from())
                 .containsExactly(50L, 60L);
-        assertThat(selection(LATER_DRILL, 200L, 500L).ofLastFailback(SALVAGES)).isEmpty();
+        assertThat(selection(LATER_DRILL, 200L, 500L).byDefault(SALVAGES)).isEmpty();
     }
 
     @Test
     void aWholeLogNeverGetsTheLmoOfAnotherStop() {
         RecordValue.Salvage whole = salvage(200, 3 * BLOCK, SalvageReason.FULL_COPY, 0);
 
-        assertThat(selection(LATER_DRILL, 200L)
-                        .named("id", whole, Optional.empty())
-                        .range())
-                .isEmpty();
-        assertThat(selection(LATER_DRILL).named("id", whole, Optional.of(50L)).range())
-                .contains(LostRange.startingAt(50));
+        assertThat(selection(LATER_DRILL, 200L).named("id", whole).range()).isEmpty();
     }
 
     @Test
     void theHistoryIdentifiesAFailbackThatTheDaemonRecordedAsAStart() {
-        ReplayHistory history =
-                new ReplayHistory(Map.of(200L, Patterns.parse(List.of("orders"))), Set.of(), Set.of(), Set.of());
+        ReplayHistory history = new ReplayHistory(
+                Map.of(200L, Patterns.parse(List.of("orders"))), Set.of(), Set.of(), Map.of(), Set.of());
         SalvageOrigin start = new SalvageOrigin(SalvageOrigin.START, -1, -1, -1);
         assertThat(history.command(salvage(200, BLOCK, SalvageReason.PREPARING, 50, start)))
                 .isEqualTo(SalvageOrigin.FAILBACK);
@@ -118,11 +115,54 @@ final class SalvageSelectionTest {
                 .isEqualTo(SalvageOrigin.START);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {3 * BLOCK, 4 * BLOCK})
+    void aFailbackAfterACancelledOneIsSelectedWhateverEpochTheCancellationChose(int epoch) {
+        SalvageOrigin origin = new SalvageOrigin(SalvageOrigin.FAILBACK, 50, 2 * BLOCK, 3 * BLOCK);
+
+        assertThat(selection(FAILOVER)
+                        .byDefault(Map.of("id", salvage(200, epoch, SalvageReason.PREPARING, 50, origin))))
+                .singleElement()
+                .matches(one -> !one.inferred() && one.range().orElseThrow().contains(59, epoch));
+    }
+
+    @Test
+    void theRewindOfAFailoverIsSelectedAndThatOfADrillHasNoRange() {
+        RecordValue.Salvage rewind = salvage(200, BLOCK, SalvageReason.REWIND, 55);
+
+        assertThat(selection(LATER_DRILL).byDefault(Map.of("rewind", rewind, "real", rewind)))
+                .map(SelectedSalvage::id)
+                .containsExactly("real");
+        assertThat(selection(LATER_DRILL).named("rewind", rewind).range()).isEmpty();
+    }
+
+    private static ClusterRoles stopped(int replicatedBelow, int opened) {
+        return new ClusterRoles(
+                Map.of(),
+                Set.of(),
+                Map.of(TOPIC, Map.of(0, new Position("", 0, 50, replicatedBelow, 0))),
+                Map.of(TOPIC, opened));
+    }
+
+    @Test
+    void theStopOfACancelledFailbackDoesNotDecideWhichClusterIsActive() {
+        RecordValue.Salvage salvage = salvage(200, BLOCK, SalvageReason.PREPARING, 50);
+        ClusterRoles east = stopped(3 * BLOCK, 3 * BLOCK);
+
+        assertThat(stopped(4 * BLOCK, 4 * BLOCK).isActive(salvage, east)).isTrue();
+        assertThat(stopped(2 * BLOCK, 2 * BLOCK).isActive(salvage, east)).isFalse();
+        assertThat(east.isActive(salvage, ClusterRoles.NONE)).isTrue();
+        for (int cancelled : List.of(3 * BLOCK, 4 * BLOCK)) {
+            assertThatThrownBy(() -> stopped(2 * BLOCK, cancelled).isActive(salvage, east))
+                    .hasMessageContaining("do not show which cluster is active");
+        }
+    }
+
     @Test
     void aManifestKeepsItsLmoAfterThePeersNextStop() {
         SalvageOrigin origin = new SalvageOrigin(SalvageOrigin.FAILBACK, 50, 2 * BLOCK, 3 * BLOCK);
         RecordValue.Salvage whole = salvage(200, 3 * BLOCK, SalvageReason.FULL_COPY, 0, origin);
-        assertThat(selection(LATER_DRILL).named("id", whole, Optional.empty()).range())
-                .contains(new LostRange(50, 2 * BLOCK, 3 * BLOCK));
+        assertThat(selection(LATER_DRILL).named("id", whole).range())
+                .contains(new LostRange(50, 2 * BLOCK, Integer.MAX_VALUE));
     }
 }

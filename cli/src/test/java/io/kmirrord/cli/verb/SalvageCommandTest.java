@@ -13,6 +13,7 @@ import io.kmirrord.cli.fake.FakeCluster.Run;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.codec.RecordSize;
@@ -29,6 +30,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class SalvageCommandTest {
@@ -304,6 +306,85 @@ final class SalvageCommandTest {
         assertThat(cluster.run("salvage", "prune", "west", whole).out())
                 .contains("DELETED")
                 .doesNotContain("skipped");
+    }
+
+    private String pruned() {
+        return cluster.run("salvage", "prune", "west", "--older-than", "30d", "--dry-run")
+                .out();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "REWIND, failover, 60, 18",
+        "REWIND, failover --drill, 60, 0",
+        "ULE_RECOVERY, '', -1, 18",
+        "PREPARING, start, 60, 18",
+        "PREPARING, '', -1, 18",
+        "PREPARING, end-drill, 60, 0",
+        "PREPARING, end-drill, 65, 5",
+        "FULL_COPY, start, 70, 10",
+        "FULL_COPY, start, -1, 18",
+        "FULL_COPY, end-drill, 70, 0",
+        "FULL_COPY, '', 75, 5",
+        "FULL_COPY, '', 80, 0"
+    })
+    void onlyItsIdDeletesASalvageThatMayBeTheOnlyCopy(SalvageReason reason, String command, long lmo, int replayable) {
+        String id = saved("orders", 5, reason, origin(command, lmo));
+
+        assertThat(cluster.run("salvage", "show", "west", id).out())
+                .containsPattern("replayable +" + replayable + "\\R");
+        assertThat(pruned())
+                .containsPattern(
+                        replayable == 0 ? id + " .*WOULD_DELETE" : "skipped " + id + ": .*salvage replay west");
+        assertThat(cluster.run("salvage", "prune", "west", id, "--dry-run").out())
+                .contains("WOULD_DELETE");
+    }
+
+    @Test
+    void anEntryOfAnEarlierReleaseCountsOnlyIfItsRunDeliveredEveryRecord() {
+        String id = saved("orders", 20, SalvageReason.PREPARING, origin(SalvageOrigin.FAILBACK, 60));
+        recorded("salvage replay --to-original", 40, "", Map.of(id, "5 records"));
+        assertThat(pruned()).containsPattern("skipped " + id + ": .* --to-original`");
+        recorded("salvage replay", 41, "", Map.of(id, "5 records", "part of " + id, "18 records"));
+        assertThat(pruned()).contains("skipped " + id).doesNotContain("--to-original");
+        assertThat(cluster.run("salvage", "replay", "west", id).out()).contains("run the same command on host-1");
+
+        recorded("salvage replay", 42, "", Map.of(id, "7 records; complete"));
+        assertThat(pruned()).containsPattern(id + " .*WOULD_DELETE");
+    }
+
+    @Test
+    void recordsThatAReplayLeavesOutAreKept() {
+        String torn = saved("orders", 20, SalvageReason.REWIND, origin(SalvageOrigin.FAILOVER, 60));
+        String whole = saved("users", 21, SalvageReason.FULL_COPY, SalvageOrigin.NONE);
+        recorded("salvage replay", 40, "", Map.of(torn, "5 records; complete; 2 withheld"));
+
+        assertThat(pruned())
+                .contains("skipped " + torn + ", " + whole, "salvage export west " + torn)
+                .doesNotContain("salvage replay");
+    }
+
+    @Test
+    void aRewindIsSelectedWithoutThePeerUnlessItIsADrills() {
+        cluster.state.seed(Samples.desired("west", "orders", Desired.STOPPED));
+        String id = saved("orders", Samples.GENERATION, SalvageReason.REWIND, origin(SalvageOrigin.FAILOVER, 60));
+        assertThat(cluster.run("salvage", "list", "west").out()).contains("`mirrorctl salvage replay west` on host-1");
+        assertThat(cluster.run("salvage", "replay", "west").out()).containsPattern(id + " +ELSEWHERE");
+
+        RecordKey.Drill drill = new RecordKey.Drill("west", "orders");
+        cluster.state.seed(new StateRecord(drill, new RecordValue.Drill(Samples.GENERATION, List.of(), 1)));
+        assertThat(pruned()).containsPattern(id + " .*WOULD_DELETE");
+        saved("orders", Samples.GENERATION, SalvageReason.REWIND, origin(SalvageOrigin.DRILL, 60));
+        cluster.state.seed(new StateRecord(drill, null));
+        assertThat(pruned()).as("a real failover has taken the drill over").contains("skipped " + id);
+    }
+
+    @Test
+    void theEndOfADrillIdentifiesItsRewindInAManifestOfAnEarlierRelease() {
+        String id = saved("orders", 5, SalvageReason.REWIND, origin(SalvageOrigin.FAILOVER, 60));
+        saved("orders", 6, SalvageReason.PREPARING, origin(SalvageOrigin.END_DRILL, 60));
+
+        assertThat(pruned()).containsPattern(id + " .*WOULD_DELETE");
     }
 
     @Test

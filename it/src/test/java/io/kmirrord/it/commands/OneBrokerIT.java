@@ -213,7 +213,10 @@ class OneBrokerIT {
         assertThat(Poll.until(SOON.multipliedBy(3), () -> salvages().size() == 2))
                 .isTrue();
         assertThat(Path.of(first.path("path").asText())).doesNotExist();
-        ok("salvage", "prune", "west", "--older-than", "1ms");
+        assertThat(ok("salvage", "prune", "west", "--older-than", "1ms").out()).contains("nothing to do", "skipped ");
+        for (JsonNode row : salvages()) {
+            ok("salvage", "prune", "west", row.path("id").asText());
+        }
         assertThat(ok("salvage", "list", "west").out()).contains("no salvages");
         try (Stream<Path> files = Files.walk(CLUSTERS.dir().resolve("daemons/salvage"))) {
             assertThat(files.filter(Files::isRegularFile)).isEmpty();
