@@ -59,9 +59,8 @@ final class UpgradeIT {
      * the RPO limit is upgraded before its source.
      */
     @Test
-    @Tag("push")
     @Timeout(1500)
-    void everyKindOfMirrorOutlastsTheUpgradeAndFailsOverDuringIt() throws Exception {
+    void everyKindOfMirrorOutlastsTheUpgrade() throws Exception {
         Release former = Release.released(Release.PREVIOUS);
         KafkaCluster north = CLUSTERS.start("north", KafkaCluster.builder().brokers(1));
         try (UpgradedSite south = new UpgradedSite(CLUSTERS, "south", former, Map.of(), 1);
@@ -84,7 +83,14 @@ final class UpgradeIT {
             StoppedMirror stopped = StoppedMirror.create(source, site, former);
             DrilledMirror drilled = DrilledMirror.create(source, site);
 
-            upgradeUnderLoad(site);
+            try (ContinuousLoad load = replicate(site, MIRROR, "receipts")) {
+                awaitProgress(site, "receipts");
+                new StoredSamples(site).exportState();
+                site.upgradeBridges();
+                upgradeDaemon(site, 0, "receipts");
+                upgradeDaemon(site, 1, "receipts");
+                failOver(site, MIRROR, "receipts", load.stop());
+            }
             limited.upgrade();
 
             limited.failOver();
@@ -99,13 +105,17 @@ final class UpgradeIT {
     }
 
     /** While each release runs one of the two daemons, each release's {@code mirrorctl} fails over a mirror. */
-    private static void upgradeUnderLoad(UpgradedSite site) throws Exception {
+    @Test
+    @Tag("push")
+    void mirrorsFailOverDuringTheUpgradeAndAfterIt() throws Exception {
+        Map<String, Map<String, String>> profiles =
+                Map.of("west", Map.of("bootstrap.servers", source.bootstrapServers()));
         String topic = PREFIX + "bills";
-        try (ContinuousLoad load = replicate(site, MIRROR, topic, "--set", "topic.prefix=" + PREFIX);
+        try (UpgradedSite site = new UpgradedSite(CLUSTERS, "mixed", Release.released(Release.PREVIOUS), profiles);
+                ContinuousLoad load = replicate(site, MIRROR, topic, "--set", "topic.prefix=" + PREFIX);
                 ContinuousLoad orders = replicate(site, "orders", "orders");
                 ContinuousLoad users = replicate(site, "users", "users")) {
             awaitProgress(site, topic);
-            new StoredSamples(site).exportState();
             site.upgradeBridges();
             awaitProgress(site, topic);
 
