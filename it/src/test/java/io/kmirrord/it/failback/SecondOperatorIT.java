@@ -17,12 +17,16 @@ import io.kmirrord.testkit.junit.Clusters;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A second operator starts the old mirror on the active cluster, or cancels a failback. Each test has its own mirror and topic. */
 @Tag("failback")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class SecondOperatorIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
@@ -32,8 +36,6 @@ final class SecondOperatorIT {
     @BeforeAll
     static void start() {
         sites = TwoSites.start(CLUSTERS, KafkaCluster.builder(), KafkaCluster.builder());
-        // The mirror of this name has the reverse mirror east, in whatever order the tests run.
-        run(ExitCode.OK, "east create west --source west --topics orders.*");
     }
 
     private static String run(int exitCode, String line) {
@@ -45,9 +47,7 @@ final class SecondOperatorIT {
         TopicPartition partition = new TopicPartition(topic, 0);
         Records.create(sites.cluster("west"), topic, 1, 1);
         Records.write(sites.cluster("west"), partition, 10, "common");
-        if (!mirror.equals("west")) {
-            run(ExitCode.OK, "east create " + mirror + " --source west --topics " + topic + ".*");
-        }
+        run(ExitCode.OK, "east create " + mirror + " --source west --topics " + topic + ".*");
         run(ExitCode.OK, "east start " + mirror);
         awaitEnd(sites.site("east"), partition, 10);
         run(ExitCode.OK, "east pause " + mirror);
@@ -86,7 +86,9 @@ final class SecondOperatorIT {
                 .isEqualTo(topics));
     }
 
+    /** Runs first, so that its reverse mirror is named east. */
     @Test
+    @Order(1)
     void aStartOnTheActiveClusterIsRejectedAfterAFailbackAndASwitchover() {
         TopicPartition orders = failOver("west", "orders");
         Records.write(sites.cluster("east"), orders, 3, "production");
@@ -118,6 +120,7 @@ final class SecondOperatorIT {
     }
 
     @Test
+    @Order(2)
     void aFailedFailbackIsNoStandbyAndCanBeCancelledAndRepeated() throws Exception {
         TopicPartition quiet = failOver("quiet", "quiet");
         failToFailBack("quiet", quiet);
@@ -142,6 +145,7 @@ final class SecondOperatorIT {
     }
 
     @Test
+    @Order(3)
     void aTopicThatIsDeletedDuringAFailbackIsNoNetworkFault() throws Exception {
         failToFailBack("gone", failOver("gone", "gone"));
         String reverse = reverseOf("gone");
