@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a run has changed in a site whose mirror already exists. Immutable.
+ * The changes of a run in a site whose mirror already exists. Immutable.
  *
  * @param addedTopics the patterns that the mirror's earlier definition lacks
  */
