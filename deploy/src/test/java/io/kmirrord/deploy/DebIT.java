@@ -76,7 +76,7 @@ final class DebIT {
                         "-rw-r----- root/root ./etc/kmirrord/example.properties",
                         "-rw-r----- root/root ./etc/kmirrord/sources/example.properties.sample",
                         "-rw-r--r-- root/root ./etc/kmirrord/jvm.options",
-                        "-rw-r--r-- root/root ./usr/share/doc/kmirrord/install.md");
+                        "-rw-r--r-- root/root ./usr/share/doc/kmirrord/start/install.md");
         assertThat(contents("kmirrord-bridge"))
                 .anyMatch(
                         line -> line.matches(

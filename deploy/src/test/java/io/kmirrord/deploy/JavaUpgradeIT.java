@@ -40,7 +40,12 @@ final class JavaUpgradeIT {
             // The released packages depend on a package of Java, and no package owns this host's.
             String install = format.equals("deb") ? "dpkg --install --force-depends " : "rpm --upgrade --nodeps ";
             host.ok(install + "released/*." + format);
-            host.ok("cp /etc/kmirrord/example.properties /etc/kmirrord/main.properties; systemctl start kmirrord@main");
+            host.ok("""
+                    cd /etc/kmirrord
+                    install -m 0640 -g kmirrord example.properties main.properties
+                    sed -i 's/^bootstrap.servers=.*/bootstrap.servers=127.0.0.1:1/' main.properties
+                    systemctl start kmirrord@main
+                    """);
             String daemon = host.ok(DAEMON);
             String files = host.ok(FILES);
             assertThat(daemon).contains("ActiveState=active");

@@ -38,7 +38,7 @@ final class PackagesIT {
                 "LICENSE",
                 "NOTICE",
                 "README.md",
-                "docs/install.md",
+                "docs/start/install.md",
                 "docs/reference/codes.md",
                 "docs/runbooks/alerts.md",
                 "etc/example.properties",
