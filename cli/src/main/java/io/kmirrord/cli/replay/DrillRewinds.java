@@ -35,10 +35,9 @@ record DrillRewinds(StateView view, String mirror, List<RecordValue.Salvage> ofD
                 .collect(Collectors.toSet());
     }
 
-    /** A manifest of 0.7.0 or earlier does not name the drill, but the drill or its end may still be recorded. */
+    /** The drill must be running or have ended as a drill. The manifest's command is no evidence, because a failover can take a drill over. */
     private boolean wasDrill(RecordValue.Salvage rewind) {
-        return rewind.origin().command().equals(SalvageOrigin.DRILL)
-                || desired(rewind)
+        return desired(rewind)
                         .filter(topic -> topic.generation() == rewind.generation() && view.isDrilled(topic))
                         .isPresent()
                 || view.get(new RecordKey.DrillEnd(mirror, rewind.topic()))

@@ -125,6 +125,10 @@ final class SalvageReplay {
                     "its records follow a stop on this cluster, as those of a drill do; if they are not test records, pass its ID");
         }
         found = lost;
+        if (range.from() >= salvage.endOffset() && salvage.reason() == SalvageReason.FULL_COPY) {
+            // An earlier salvage of this log stands in for it, and may be damaged.
+            requireEarlierReplayed();
+        }
         Optional<ReplayReceipt.Line> before = lines.stream()
                 .filter(line -> line.toOriginal() == run.toOriginal() && line.records() == lost.count())
                 .findFirst();

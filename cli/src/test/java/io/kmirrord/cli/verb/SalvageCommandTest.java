@@ -316,7 +316,7 @@ final class SalvageCommandTest {
     @ParameterizedTest
     @CsvSource({
         "REWIND, failover, 60, 18",
-        "REWIND, failover --drill, 60, 0",
+        "REWIND, failover --drill, 60, 18",
         "ULE_RECOVERY, '', -1, 18",
         "PREPARING, start, 60, 18",
         "PREPARING, '', -1, 18",
@@ -380,7 +380,15 @@ final class SalvageCommandTest {
     }
 
     @Test
-    void theEndOfADrillIdentifiesItsRewindInAManifestOfAnEarlierRelease() {
+    void aDrillThatAFailoverTookOverStaysProtectedAfterTheTopicHasStartedAgain() {
+        cluster.state.seed(Samples.desired("west", "orders", Desired.MIRRORING));
+        String id = saved("orders", 5, SalvageReason.REWIND, origin(SalvageOrigin.DRILL, 60));
+
+        assertThat(pruned()).contains("skipped " + id);
+    }
+
+    @Test
+    void theEndOfADrillIdentifiesItsRewind() {
         String id = saved("orders", 5, SalvageReason.REWIND, origin(SalvageOrigin.FAILOVER, 60));
         saved("orders", 6, SalvageReason.PREPARING, origin(SalvageOrigin.END_DRILL, 60));
 
