@@ -239,6 +239,17 @@ final class FailbackCommandTest extends FailedOverClusters {
     }
 
     @Test
+    void aGroupThatCannotBeReadDoesNotProlongTheWaitForMembers() {
+        AtomicInteger listings = new AtomicInteger();
+        west.groups.put("billing", Set.of(ORDERS));
+        west.beforeListingGroups = () -> west.liveGroups = listings.incrementAndGet() < 4 ? Set.of("billing") : null;
+
+        run(ExitCode.OK, "--cluster east failback west --confirm-loss 12 --active east");
+
+        assertThat(listings).hasValue(4);
+    }
+
+    @Test
     void membersThatStayAreLeftToTheDaemonWithoutConsent() {
         memberOnWest(Integer.MAX_VALUE);
 

@@ -151,6 +151,8 @@ public record FailbackRun(
                 .map(TopicPartition::topic)
                 .collect(Collectors.toSet());
         call.waiter(returned, change.timeout(), "no topic was changed")
-                .until(() -> cluster.look(lookup -> lookup.liveGroups(topics)), Optional.of(Set.of())::equals);
+                .until(
+                        () -> cluster.look(lookup -> lookup.liveGroups(topics)),
+                        live -> live.orElse(Set.of()).isEmpty());
     }
 }
