@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.partition;
 
+import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.source.SourceView;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -25,8 +26,8 @@ final class AddedPartitions {
     private static final Duration EXPIRY = Duration.ofMinutes(1);
 
     private final EngineParts parts;
-    /** The partition counts of the last view, by mirror and topic. */
-    private final Map<String, Map<String, Integer>> counts = new HashMap<>();
+    /** The highest partition counts of the followed topics, by mirror and topic id. A broker with stale metadata reports fewer. */
+    private final Map<String, Map<UUID, Integer>> counts = new HashMap<>();
 
     AddedPartitions(EngineParts parts) {
         this.parts = parts;
@@ -34,13 +35,17 @@ final class AddedPartitions {
 
     /** @param responsible whether this daemon reports a topic, so that each one has a single reporter */
     void viewed(String mirror, SourceView view, Predicate<String> responsible) {
-        Map<String, Integer> now = new HashMap<>();
-        view.topics().forEach((name, topic) -> now.put(name, topic.partitions().size()));
-        Map<String, Integer> before = counts.getOrDefault(mirror, Map.of());
+        Map<UUID, Integer> before = counts.getOrDefault(mirror, Map.of());
+        Map<UUID, Integer> now = new HashMap<>();
+        boolean grown = false;
+        for (SourceTopic topic : view.topics().values()) {
+            int count = topic.partitions().size();
+            int known = before.getOrDefault(topic.id(), count);
+            now.put(topic.id(), Math.max(known, count));
+            grown |= count > known && responsible.test(topic.name());
+        }
         counts.put(mirror, now);
-        if (now.entrySet().stream()
-                .anyMatch(topic -> topic.getValue() > before.getOrDefault(topic.getKey(), Integer.MAX_VALUE)
-                        && responsible.test(topic.getKey()))) {
+        if (grown) {
             requestDiscovery(mirror);
         }
     }

@@ -35,6 +35,7 @@ final class AddedPartitionsTest {
 
             respond(fixture, orders(3, 2));
             fixture.await(() -> !requests(fixture).isEmpty());
+            respond(fixture, orders(2, 2));
             respond(fixture, orders(3, 1));
             assertThat(requests(fixture)).singleElement().isInstanceOf(DaemonRequest.SyncRequest.class);
         }
