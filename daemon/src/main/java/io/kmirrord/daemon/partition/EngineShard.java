@@ -125,13 +125,18 @@ final class EngineShard implements AutoCloseable {
         });
     }
 
+    /** An actor that kept its state would act on its retry timer, beside its successor. */
+    private static void retire(PartitionActor actor) {
+        actor.handle(new Event.LeadershipLost());
+        actor.close();
+    }
+
     /** Handles lost leaderships. */
     void lost(Collection<TopicIdPartition> partitions) {
         queue.post(() -> List.copyOf(actors.values()).stream()
                 .filter(actor -> partitions.contains(actor.partition().bridgeId()))
                 .forEach(actor -> {
-                    actor.handle(new Event.LeadershipLost());
-                    actor.close();
+                    retire(actor);
                     actors.remove(actor.partition().id());
                 }));
     }
@@ -147,7 +152,7 @@ final class EngineShard implements AutoCloseable {
             actors.values().removeIf(actor -> {
                 boolean mine = actor.partition().id().mirror().equals(mirror);
                 if (mine) {
-                    actor.close();
+                    retire(actor);
                 }
                 return mine;
             });

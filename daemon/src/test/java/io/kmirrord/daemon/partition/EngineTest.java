@@ -139,6 +139,21 @@ final class EngineTest {
     }
 
     @Test
+    void aRetryThatWasScheduledUnderEarlierSettingsNeverRuns() {
+        it.mirror(1, USABLE);
+        it.desired(1, Desired.MIRRORING);
+        it.led(6);
+        it.await(() -> !it.failures.isEmpty());
+        it.mirror(2, Map.of("source.bootstrap.servers", "127.0.0.1:2"));
+
+        it.await(() -> it.failures.size() >= 3);
+        int reported = it.failures.size();
+        assertThat(it.state().orElseThrow().memory().failures())
+                .as("each attempt is recorded before it is reported, unless two actors make the same one")
+                .isGreaterThanOrEqualTo(reported);
+    }
+
+    @Test
     void aDestinationTopicWithRemoteStorageIsNotReplicatedInto() {
         it.mirror(1, USABLE);
         it.desired(1, Desired.MIRRORING);
