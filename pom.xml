@@ -5,7 +5,7 @@
 
   <groupId>io.kmirrord</groupId>
   <artifactId>kmirrord-parent</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>kmirrord</name>
   <description>Mirrors Apache Kafka topics byte for byte into stock Kafka brokers.</description>

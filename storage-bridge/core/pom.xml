@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.kmirrord</groupId>
     <artifactId>kmirrord-bridge-parent</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
   <artifactId>kmirrord-bridge-core</artifactId>
   <name>kmirrord :: storage-bridge :: core</name>

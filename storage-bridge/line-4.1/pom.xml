@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.kmirrord</groupId>
     <artifactId>kmirrord-bridge-line</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
     <relativePath>../line</relativePath>
   </parent>
   <artifactId>kmirrord-bridge-line-4.1</artifactId>

@@ -6,6 +6,6 @@ resources:
 components:
   - ../../../kubernetes/sidecar
 images:
-  - {name: kmirrord, newName: registry.example.com/kmirrord, newTag: 0.7.0}
+  - {name: kmirrord, newName: registry.example.com/kmirrord, newTag: 0.8.0}
 configMapGenerator:
   - {name: kmirrord-mirrors, files: [mirrors.yaml]}

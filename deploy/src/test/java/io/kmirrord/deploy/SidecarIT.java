@@ -85,7 +85,7 @@ final class SidecarIT {
 
     private void startStockClusters() throws Exception {
         node.load(Images.stock().get(), "docker.io/library/kafka:stock");
-        node.load(Images.kmirrord().get(), "registry.example.com/kmirrord:0.7.0");
+        node.load(Images.kmirrord().get(), "registry.example.com/kmirrord:0.8.0");
         node.kubectl("apply -f " + Kubectl.SIDECAR + "/kafka.yaml -f " + Kubectl.SIDECAR + "/west.yaml");
         node.awaitReady("west");
         for (String broker : BROKERS) {

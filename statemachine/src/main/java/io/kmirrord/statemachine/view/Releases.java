@@ -13,12 +13,20 @@ public final class Releases {
     /** The oldest release that runs together with this one. */
     public static final String OLDEST = "0.7.0";
 
+    /** The release whose behaviour {@link #isUpgraded} starts. */
+    public static final String CURRENT = "0.8.0";
+
     /** The last heartbeat of a removed node remains. Generous, because it compares the clocks of two hosts. */
     private static final long GONE_AFTER_MS = 3_600_000;
 
     private static final Pattern RELEASE = Pattern.compile("[0-9]{1,9}(\\.[0-9]{1,9}){2}");
 
     private Releases() {}
+
+    /** Returns whether new behaviour may start: every daemon and bridge that has reported within the last hour runs this release. */
+    public static boolean isUpgraded(StateView view, long nowMs) {
+        return componentsBefore(view, CURRENT, nowMs).isEmpty();
+    }
 
     /**
      * Names the components that have reported within the last hour and run a release before the given one, in the order of their nodes.

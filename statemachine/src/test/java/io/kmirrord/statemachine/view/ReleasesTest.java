@@ -50,6 +50,16 @@ final class ReleasesTest {
     }
 
     @Test
+    void newBehaviourStartsWithTheLastUpgradedBridge() {
+        report(1, "0.8.0", "0.8.0", NOW_MS);
+        report(2, "0.8.0", "0.7.0", NOW_MS);
+        assertThat(Releases.isUpgraded(view, NOW_MS)).isFalse();
+        assertThat(Releases.isUpgraded(view, NOW_MS + 3_600_000)).isTrue();
+        report(2, "0.8.0", "0.8.0", NOW_MS);
+        assertThat(Releases.isUpgraded(view, NOW_MS)).isTrue();
+    }
+
+    @Test
     void aDaemonAndItsBridgeCountForAnHourAfterTheLastHeartbeat() {
         report(1, "0.7.0", "", NOW_MS);
         report(2, "0.6.0", "", NOW_MS - 3_599_999);

@@ -156,7 +156,7 @@ public final class HeartbeatWriter {
             public void changed(StateView view, List<StateRecord> records) {
                 if (records.isEmpty()) {
                     RecordValue.Heartbeat last = view.heartbeats().get(self.nodeId());
-                    queue.post(() -> begin(last == null ? 0 : last.beat()));
+                    queue.post(() -> begin(last));
                 }
                 for (StateRecord record : records) {
                     if (record.key() instanceof RecordKey.Heartbeat key
@@ -175,9 +175,15 @@ public final class HeartbeatWriter {
         });
     }
 
-    /** Continues the count of the previous run, because the clock may have been set back since. */
-    private void begin(long last) {
-        beat = Math.max(last, nowMs.getAsLong());
+    /**
+     * Continues the count of the previous run, because the clock may have been set back since. The bridge's version is kept too: a broker
+     * that is down can return with a bridge of the previous release.
+     */
+    private void begin(RecordValue.@Nullable Heartbeat last) {
+        beat = Math.max(last == null ? 0 : last.beat(), nowMs.getAsLong());
+        if (last != null && bridgeVersion.isEmpty()) {
+            bridgeVersion = last.bridge().version();
+        }
         check();
     }
 
