@@ -46,6 +46,9 @@ final class LostRecords {
 
     private final SelectedSalvage selected;
     private final LostRange range;
+    /** The batches from this offset on are ignored. */
+    private final long end;
+
     private final AbortedAtStop stop;
     /** The end offsets of the runs of excluded batches in the range, by their first offset. */
     private final NavigableMap<Long, Long> excluded = new TreeMap<>();
@@ -62,20 +65,23 @@ final class LostRecords {
     private boolean excluding;
     private long aborted;
     private long mirrored;
+    private long uncompared;
     private boolean hasMark;
     private int largest;
     private String compression = "none";
 
-    private LostRecords(SelectedSalvage selected, LostRange range, AbortedAtStop stop) {
+    private LostRecords(SelectedSalvage selected, LostRange range, long end, AbortedAtStop stop) {
         this.selected = selected;
         this.range = range;
+        this.end = end;
         this.stop = stop;
     }
 
-    /** Reads and verifies the whole file, and takes every batch of the range for lost. */
-    static LostRecords of(SelectedSalvage selected, LostRange range, AbortedAtStop stop, Consumer<String> progress)
+    /** Reads and verifies the whole file, and takes every batch of the range below an offset for lost. */
+    static LostRecords below(
+            SelectedSalvage selected, LostRange range, long end, AbortedAtStop stop, Consumer<String> progress)
             throws IOException {
-        return of(selected, range, _ -> false, stop, progress);
+        return new LostRecords(selected, range, end, stop).read(_ -> false, progress);
     }
 
     /**
@@ -90,20 +96,24 @@ final class LostRecords {
             AbortedAtStop stop,
             Consumer<String> progress)
             throws IOException {
-        LostRecords lost = new LostRecords(selected, range, stop);
+        return new LostRecords(selected, range, Long.MAX_VALUE, stop).read(present, progress);
+    }
+
+    private LostRecords read(Predicate<RecordBatch> present, Consumer<String> progress) throws IOException {
         new SalvageFile(selected.salvage(), progress).read(0, (batch, position) -> {
-            lost.exclude(
-                    batch, range.contains(batch.lastOffset(), batch.partitionLeaderEpoch()) && present.test(batch));
-            lost.add(batch, position);
+            exclude(batch, range.contains(batch.lastOffset(), batch.partitionLeaderEpoch()) && present.test(batch));
+            if (batch.baseOffset() < end) {
+                add(batch, position);
+            }
         });
-        if (lost.start >= 0) {
+        if (start >= 0) {
             stop.firstOffsets().keySet().stream()
-                    .filter(id -> !lost.seen.contains(id))
-                    .forEach(id -> lost.transaction(id, -1));
-            lost.open.forEach((id, span) -> lost.report(
-                    new IncompleteTransaction(id, span.producerEpoch, false), span, ReplayReport.Kind.UNKNOWN));
+                    .filter(id -> !seen.contains(id))
+                    .forEach(id -> transaction(id, -1));
+            open.forEach((id, span) ->
+                    report(new IncompleteTransaction(id, span.producerEpoch, false), span, ReplayReport.Kind.UNKNOWN));
         }
-        return lost;
+        return this;
     }
 
     private void exclude(RecordBatch batch, boolean present) {
@@ -120,7 +130,7 @@ final class LostRecords {
     }
 
     private boolean isLost(RecordBatch batch, long offset) {
-        return range.contains(offset, batch.partitionLeaderEpoch()) && !isIn(excluded, offset);
+        return offset < end && range.contains(offset, batch.partitionLeaderEpoch()) && !isIn(excluded, offset);
     }
 
     private void add(RecordBatch batch, long position) {
@@ -147,6 +157,8 @@ final class LostRecords {
         SalvageFile.records(batch, record -> {
             if (isLost(batch, record.offset())) {
                 span.add(1, record.timestamp(), record.timestamp());
+            } else if (record.offset() >= selected.salvage().fromOffset()) {
+                uncompared++;
             }
             if (record.sizeInBytes() > largest) {
                 largest = record.sizeInBytes();
@@ -157,20 +169,38 @@ final class LostRecords {
 
     private void addMirrored(RecordBatch batch) {
         int count = Objects.requireNonNullElse(batch.countOrNull(), 1);
+        boolean present = isIn(excluded, batch.lastOffset());
         if (!batch.isControlBatch()) {
             mirrored += count;
+            uncompared += present ? 0 : count;
         }
-        if (start >= 0) {
+        if (start >= 0 && !present) {
             return;
         }
         if (batch.isControlBatch()) {
-            open.remove(batch.producerId());
+            Span span = open.remove(batch.producerId());
+            if (span != null) {
+                SalvageFile.records(batch, marker -> settle(span, ControlRecordType.parse(marker.key())));
+            }
         } else if (batch.isTransactional() && count > 0) {
             Span span = open.computeIfAbsent(batch.producerId(), id -> new Span());
             span.first = Math.min(span.first, batch.baseOffset());
             span.last = batch.lastOffset();
             span.producerEpoch = batch.producerEpoch();
             span.torn = true;
+        }
+    }
+
+    /** Applies a marker to the lost records of its transaction. If the active cluster has the marker, they are all that it lacks. */
+    private void settle(Span span, ControlRecordType type) {
+        if (span.records == 0) {
+            return;
+        }
+        if (type == ControlRecordType.COMMIT) {
+            committed.add(span.lostEpoch, span.lostOffset);
+            replayable.add(span.records, span.oldestMs, span.newestMs);
+        } else {
+            aborted += span.records;
         }
     }
 
@@ -196,19 +226,14 @@ final class LostRecords {
         Span span = transaction(marker.producerId(), -1);
         open.remove(marker.producerId());
         IncompleteTransaction id = new IncompleteTransaction(marker.producerId(), marker.producerEpoch(), true);
-        if (type != ControlRecordType.COMMIT) {
-            aborted += span.records;
-        } else if (span.torn) {
+        if (type == ControlRecordType.COMMIT && span.torn) {
             report(id, span, ReplayReport.Kind.TORN);
-        } else {
-            if (span.startUnknown) {
-                report(id, span, ReplayReport.Kind.POSSIBLY_TORN);
-            }
-            if (span.records > 0) {
-                committed.add(span.lostEpoch, span.lostOffset);
-                replayable.add(span.records, span.oldestMs, span.newestMs);
-            }
+            return;
         }
+        if (type == ControlRecordType.COMMIT && span.startUnknown) {
+            report(id, span, ReplayReport.Kind.POSSIBLY_TORN);
+        }
+        settle(span, type);
     }
 
     private void report(IncompleteTransaction id, Span span, ReplayReport.Kind kind) {
@@ -230,14 +255,12 @@ final class LostRecords {
         new SalvageFile(selected.salvage(), progress)
                 .read(start < 0 ? selected.salvage().bytes() : start, (batch, position) -> {
                     int epoch = batch.partitionLeaderEpoch();
-                    if (!isLost(batch, batch.lastOffset())) {
-                        return;
-                    }
                     if (batch.isControlBatch()) {
-                        SalvageFile.records(batch, marker -> outcomes.remove(batch.producerId()));
-                    } else if (!batch.isTransactional()
-                            || outcomes.computeIfAbsent(
-                                    batch.producerId(), id -> committed.contains(epoch, batch.baseOffset()))) {
+                        SalvageFile.records(batch, _ -> outcomes.remove(batch.producerId()));
+                    } else if (isLost(batch, batch.lastOffset())
+                            && (!batch.isTransactional()
+                                    || outcomes.computeIfAbsent(
+                                            batch.producerId(), _ -> committed.contains(epoch, batch.baseOffset())))) {
                         SalvageFile.records(batch, record -> {
                             if (isLost(batch, record.offset())) {
                                 records.accept(record, epoch);
@@ -262,12 +285,18 @@ final class LostRecords {
         return excluded;
     }
 
-    /** Returns the number of lost records whose transaction is torn or has no marker. No replay delivers them. */
+    /** Returns the number of records before the range, which the active cluster may never have had, or may have deleted. */
+    long uncompared() {
+        return uncompared;
+    }
+
+    /** Returns the number of records that are left out although the active cluster may lack them. */
     long withheld() {
-        return reported.stream()
-                .filter(one -> one.kind() != ReplayReport.Kind.POSSIBLY_TORN)
-                .mapToLong(ReplayReport.Transaction::salvagedRecords)
-                .sum();
+        return uncompared
+                + reported.stream()
+                        .filter(one -> one.kind() != ReplayReport.Kind.POSSIBLY_TORN)
+                        .mapToLong(ReplayReport.Transaction::salvagedRecords)
+                        .sum();
     }
 
     long count() {

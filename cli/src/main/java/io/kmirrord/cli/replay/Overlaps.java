@@ -35,6 +35,9 @@ final class Overlaps {
     /** The salvages whose records the replay of another one has delivered. */
     private final Set<Place> covered = new HashSet<>();
 
+    /** The fewest records that a complete run has withheld. */
+    private final Map<Place, Long> withheld = new HashMap<>();
+
     private final List<Result> results = new ArrayList<>();
 
     /** @param verb the replays to the recovered topic and those to the original count separately */
@@ -70,6 +73,9 @@ final class Overlaps {
 
     private void remember(Place place, ReplayEntry entry) {
         entry.content().ifPresent(content -> group(content).delivered().put(place, content));
+        if (entry.complete()) {
+            withheld.merge(place, entry.withheld(), Math::min);
+        }
         if (!entry.within().isEmpty()) {
             covered.add(place);
         }
@@ -82,6 +88,11 @@ final class Overlaps {
     /** Returns whether a salvage of the mirror has been replayed, by this run or an earlier one. */
     boolean isReplayed(String id) {
         return replayed.contains(own(id));
+    }
+
+    /** Returns whether a run has left out no record of a salvage of the mirror that the active cluster may lack. */
+    boolean isExhausted(String id) {
+        return withheld.getOrDefault(own(id), Long.MAX_VALUE) == 0;
     }
 
     /** Returns the parts of a salvage of the mirror that the replays of other salvages have delivered. Blocks. */
@@ -97,7 +108,7 @@ final class Overlaps {
 
     /** Notes that nothing replayable is left in a salvage of the mirror, and so in none that it contains. Blocks. */
     void completed(String id, SalvageFile file, ReplayEntry entry) throws IOException {
-        if (entry.records() > 0 || !isReplayed(id)) {
+        if (entry.records() > 0 || entry.withheld() < withheld.getOrDefault(own(id), Long.MAX_VALUE)) {
             note(own(id), file.salvage(), entry);
         }
         SalvageContent content = entry.content().orElse(null);

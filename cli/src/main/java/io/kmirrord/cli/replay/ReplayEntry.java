@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
  *
  * @param records that this run delivered
  * @param complete whether nothing replayable is left; never true in an entry of 0.7.0 or earlier, whose run may have skipped records
- * @param withheld records of torn or unfinished transactions, which no replay delivers
+ * @param withheld records that the run left out although the active cluster may lack them: those of torn or unfinished transactions,
+ *     and those of a whole log before the first replayed offset
  * @param within the id of the salvage, on either cluster, whose replay delivered these records; empty if it was this one
  * @param content present if other salvages may leave these records out
  */

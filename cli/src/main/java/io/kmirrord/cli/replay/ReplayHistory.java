@@ -121,6 +121,15 @@ record ReplayHistory(
                 && command(salvage).isEmpty();
     }
 
+    /**
+     * Returns whether it is a whole log with records before its LMO. The other cluster lacks them if its mirror started at a later offset
+     * or had a gap, or if it has deleted them.
+     */
+    static boolean hasRecordsBeforeLmo(RecordValue.Salvage salvage) {
+        long lmo = salvage.origin().lmo();
+        return salvage.reason() == SalvageReason.FULL_COPY && (lmo < 0 || lmo > salvage.fromOffset());
+    }
+
     List<ReplayEntry> replays(String id) {
         return replays.getOrDefault(id, List.of());
     }

@@ -14,6 +14,8 @@ import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.ProgressLines;
 import io.kmirrord.cli.report.ReplayReport;
 import io.kmirrord.statemachine.SalvageReason;
+import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -89,8 +91,9 @@ public record ReplayRun(
             throw CliError.NO_PEER.with(mirror, "--peer is missing");
         }
         TransactionReview review = new TransactionReview();
+        List<String> notes = new ArrayList<>();
         List<ReplayReport.Row> rows =
-                replay(local, selection, selected, local.read(view -> overlaps.read(view, false)), review);
+                replay(local, selection, selected, local.read(view -> overlaps.read(view, false)), review, notes);
         Map<String, SelectedSalvage> related = new LinkedHashMap<>();
         Stream.concat(selected.stream(), last.stream()).forEach(one -> related.putIfAbsent(one.id(), one));
         review.complete(related.values(), history.incomplete(), local.read(this::partitions), progress());
@@ -99,6 +102,9 @@ public record ReplayRun(
         UnreplayedSalvages unreplayed = local.read(view -> new UnreplayedSalvages(view, mirror));
         List<String> unmatched =
                 topics.unmatchedBy(rows.stream().map(ReplayReport.Row::topic).toList());
+        if (!unmatched.isEmpty()) {
+            notes.add("no salvage of a failback or rewind matches " + Texts.some(unmatched));
+        }
         ReplayReport report = ReplayReport.of(
                 mirror,
                 dryRun,
@@ -107,9 +113,7 @@ public record ReplayRun(
                 List.copyOf(missing.pending()),
                 List.copyOf(missing.unlisted()),
                 List.copyOf(all.keySet()),
-                unmatched.isEmpty()
-                        ? List.of()
-                        : List.of("no salvage of a failback or rewind matches " + Texts.some(unmatched)),
+                notes,
                 review.unexamined(),
                 unreplayed.reports(
                         unreplayed.ids().stream().filter(all::containsKey).toList(), peer));
@@ -179,7 +183,8 @@ public record ReplayRun(
             SalvageSelection selection,
             List<SelectedSalvage> selected,
             Overlaps overlaps,
-            TransactionReview review) {
+            TransactionReview review,
+            List<String> notes) {
         ClusterRoles own = local.read(ClusterRoles::of);
         TopicNames names = local.read(view -> view.mirror(call.mirror()))
                 .map(mirror -> TopicNames.of(mirror.config()))
@@ -201,11 +206,23 @@ public record ReplayRun(
                 rows.add(replay.carryOut(
                         () -> active(salvage, own, selection.peer(), names, clusters), name -> named(name, clusters)));
                 replay.found().ifPresent(review::add);
+                replay.found()
+                        .filter(lost ->
+                                lost.uncompared() > 0 && fromOffset.isEmpty() && !overlaps.isExhausted(one.id()))
+                        .ifPresent(lost -> notes.add(uncompared(one, lost.uncompared())));
             }
         } finally {
             clusters.values().forEach(TargetCluster::close);
         }
         return rows;
+    }
+
+    private String uncompared(SelectedSalvage one, long records) {
+        return one.id() + " also has " + Plural.of(records, "record")
+                + " before its LMO that the active cluster may lack, so only its ID prunes it; to replay the missing ones, run"
+                + " `mirrorctl salvage replay " + call.mirror() + " " + one.id()
+                + peer.map(name -> " --peer " + Commands.word(name)).orElse("") + " --from-offset "
+                + one.salvage().fromOffset() + "`";
     }
 
     private SalvageReplay.Active active(

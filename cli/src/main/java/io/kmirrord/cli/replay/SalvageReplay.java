@@ -126,7 +126,7 @@ final class SalvageReplay {
         }
         found = lost;
         if (range.from() >= salvage.endOffset() && salvage.reason() == SalvageReason.FULL_COPY) {
-            // An earlier salvage of this log stands in for it, and may be damaged.
+            // The lost records of this log are replayed from an earlier salvage, which may be damaged.
             requireEarlierReplayed();
         }
         Optional<ReplayReceipt.Line> before = lines.stream()
@@ -171,7 +171,8 @@ final class SalvageReplay {
             if (line.done()
                     && line.toOriginal() == run.toOriginal()
                     && !line.range().equals(line.range().withAllEpochs())) {
-                LostRecords part = LostRecords.of(selected, line.range(), line.stop(), this::comparing);
+                LostRecords part =
+                        LostRecords.below(selected, line.range(), Long.MAX_VALUE, line.stop(), this::comparing);
                 if (part.count() == line.records()) {
                     part.forEach(this::comparing, add);
                 }
@@ -181,10 +182,10 @@ final class SalvageReplay {
             for (SalvageContent other :
                     overlaps.deliveredOf(selected.id(), new SalvageFile(salvage, this::comparing))) {
                 // The other salvage lacks the markers after its end, so its replay left those transactions out.
-                LostRecords.of(
+                LostRecords.below(
                                 selected,
                                 LostRange.startingAt(other.lostFrom()),
-                                batch -> batch.baseOffset() >= other.endOffset(),
+                                other.endOffset(),
                                 stop,
                                 this::comparing)
                         .forEach(this::comparing, add);

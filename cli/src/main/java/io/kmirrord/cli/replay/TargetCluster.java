@@ -38,7 +38,8 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -48,6 +49,8 @@ import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.ListOffsetsResponse;
+import org.apache.kafka.common.requests.OffsetsForLeaderEpochRequest;
+import org.apache.kafka.common.requests.OffsetsForLeaderEpochResponse;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 
@@ -129,34 +132,54 @@ final class TargetCluster implements AutoCloseable {
     }
 
     long logStart(TopicPartition partition) {
-        return offset(partition, ListOffsetsRequest.EARLIEST_TIMESTAMP);
+        return retrying(() ->
+                listOffset(partition, ListOffsetsRequest.EARLIEST_TIMESTAMP).offset());
     }
 
-    /** Includes records above the high watermark, which a killed run may have left. */
+    /**
+     * Includes records above the high watermark, which a killed run may have left. The end of the current leader epoch shows them to a
+     * consumer, whereas ListOffsets does so only for a replica id, which newer brokers restrict to CLUSTER_ACTION.
+     */
     long logEnd(TopicPartition partition) {
-        return offset(partition, ListOffsetsRequest.LATEST_TIMESTAMP);
+        return retrying(() -> {
+            ListOffsetsResponseData.ListOffsetsPartitionResponse latest =
+                    listOffset(partition, ListOffsetsRequest.LATEST_TIMESTAMP);
+            OffsetForLeaderEpochRequestData request = new OffsetForLeaderEpochRequestData();
+            request.topics()
+                    .add(new OffsetForLeaderEpochRequestData.OffsetForLeaderTopic()
+                            .setTopic(partition.topic())
+                            .setPartitions(List.of(new OffsetForLeaderEpochRequestData.OffsetForLeaderPartition()
+                                    .setPartition(partition.partition())
+                                    .setCurrentLeaderEpoch(latest.leaderEpoch())
+                                    .setLeaderEpoch(latest.leaderEpoch()))));
+            OffsetForLeaderEpochResponseData.EpochEndOffset end = ((OffsetsForLeaderEpochResponse)
+                            send(partition, OffsetsForLeaderEpochRequest.Builder.forConsumer(request.topics())))
+                    .data()
+                    .topics()
+                    .iterator()
+                    .next()
+                    .partitions()
+                    .getFirst();
+            Errors.forCode(end.errorCode()).maybeThrow();
+            return Math.max(latest.offset(), end.endOffset());
+        });
     }
 
-    private long offset(TopicPartition partition, long timestamp) {
-        ListOffsetsRequest.Builder request = ListOffsetsRequest.Builder.forReplica(
-                        ApiKeys.LIST_OFFSETS.latestVersion(false), ListOffsetsRequest.DEBUGGING_REPLICA_ID)
+    private ListOffsetsResponseData.ListOffsetsPartitionResponse listOffset(TopicPartition partition, long timestamp) {
+        ListOffsetsRequest.Builder request = ListOffsetsRequest.Builder.forConsumer(
+                        false, IsolationLevel.READ_UNCOMMITTED)
                 .setTargetTimes(List.of(new ListOffsetsRequestData.ListOffsetsTopic()
                         .setName(partition.topic())
                         .setPartitions(List.of(new ListOffsetsRequestData.ListOffsetsPartition()
                                 .setPartitionIndex(partition.partition())
                                 .setTimestamp(timestamp)))));
-        // Followers respond to this replica id too, so the leader must be looked up again.
-        topics.remove(partition.topic());
-        return retrying(() -> {
-            ListOffsetsResponseData.ListOffsetsPartitionResponse response = ((ListOffsetsResponse)
-                            send(partition, request))
-                    .topics()
-                    .get(0)
-                    .partitions()
-                    .get(0);
-            Errors.forCode(response.errorCode()).maybeThrow();
-            return response.offset();
-        });
+        ListOffsetsResponseData.ListOffsetsPartitionResponse response = ((ListOffsetsResponse) send(partition, request))
+                .topics()
+                .getFirst()
+                .partitions()
+                .getFirst();
+        Errors.forCode(response.errorCode()).maybeThrow();
+        return response;
     }
 
     /** See {@link ActiveLog.Reader#batches}. */

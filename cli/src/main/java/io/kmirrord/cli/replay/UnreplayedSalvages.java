@@ -62,11 +62,18 @@ public final class UnreplayedSalvages {
     public List<String> withheld() {
         return salvages.keySet().stream()
                 .filter(id -> replayable(id) == 0)
-                .filter(id -> isReplayed(id)
-                        ? Stream.concat(history.replays(id).stream(), toOriginal.replays(id).stream())
-                                .anyMatch(entry -> entry.withheld() > 0)
-                        : history.isUnexplained(salvage(id)))
+                .filter(this::withholds)
                 .toList();
+    }
+
+    /** Each complete run accounts for the whole salvage, so the one that left out the fewest records decides. */
+    private boolean withholds(String id) {
+        return Stream.concat(history.replays(id).stream(), toOriginal.replays(id).stream())
+                .filter(ReplayEntry::complete)
+                .map(ReplayEntry::withheld)
+                .min(Comparator.naturalOrder())
+                .map(records -> records > 0)
+                .orElseGet(() -> ReplayHistory.hasRecordsBeforeLmo(salvage(id)));
     }
 
     /** Returns the row of one of the mirror's salvages. */

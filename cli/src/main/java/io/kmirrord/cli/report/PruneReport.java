@@ -86,7 +86,8 @@ public record PruneReport(
         }
         if (!withheld.isEmpty()) {
             lines.add("skipped " + String.join(", ", withheld)
-                    + ": a replay leaves out incomplete transactions and whole logs without an LMO, so no other copy may exist;"
+                    + ": a replay leaves out incomplete transactions, and without --from-offset a whole log's records before its LMO,"
+                    + " so no other copy may exist;"
                     + " to read the records, run `mirrorctl salvage export " + mirror + " " + withheld.getFirst()
                     + " --to exported` on the salvage's host");
         }

@@ -193,6 +193,39 @@ final class LostRecordsTest {
     }
 
     @Test
+    void recordsBeforeLmoAreWithheldUntilTheyAreCompared() throws IOException {
+        for (int i = 0; i < 4; i++) {
+            plain();
+        }
+        LostRecords fromLmo = read(saved(), 3, NONE_OPEN, batch(2));
+        requireResult(fromLmo, List.of(3L));
+        assertThat(fromLmo.withheld()).isEqualTo(3);
+
+        LostRecords whole = read(saved(), 0, NONE_OPEN, batch(2));
+        requireResult(whole, List.of(0L, 1L, 3L));
+        assertThat(whole.withheld()).isZero();
+    }
+
+    @Test
+    void transactionsThatSpanEitherEndOfTheActiveClustersRecordsKeepTheirOutcome() throws IOException {
+        data(1, 0);
+        data(2, 0);
+        marker(1, ControlRecordType.COMMIT);
+        marker(2, ControlRecordType.ABORT);
+        data(3, 0);
+        data(3, 1);
+        marker(3, ControlRecordType.COMMIT);
+        data(1, 1);
+        marker(1, ControlRecordType.ABORT);
+        data(2, 1);
+        marker(2, ControlRecordType.COMMIT);
+
+        LostRecords lost = read(saved(), 0, NONE_OPEN, batch(2), batch(3), batch(4));
+        requireResult(lost, List.of(0L, 9L), "TORN 3:4-5");
+        assertThat(lost.withheld()).isOne();
+    }
+
+    @Test
     void aSalvageContainsAnotherOnlyIfTheBytesAreEqual() throws IOException {
         plain();
         plain();

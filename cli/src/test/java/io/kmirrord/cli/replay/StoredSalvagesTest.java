@@ -32,6 +32,7 @@ final class StoredSalvagesTest {
         LostRecords lost = LostRecords.of(
                 new SelectedSalvage("id", salvage, Optional.empty(), List.of(), false),
                 new LostRange(40, 0, EpochBlocks.BLOCK),
+                _ -> false,
                 new AbortedAtStop(Map.of(), true),
                 line -> {});
         List<Long> replayed = new ArrayList<>();

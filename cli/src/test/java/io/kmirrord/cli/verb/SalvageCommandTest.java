@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -295,8 +296,8 @@ final class SalvageCommandTest {
         assertThat(pruned.exitCode()).isZero();
         assertThat(pruned.out()).contains("skipped " + lost + ", " + whole);
         assertThat(cluster.run("salvage", "list", "west").out())
-                .contains(lost, whole)
-                .doesNotContain(drill, nothingLost);
+                .contains(lost, whole, nothingLost)
+                .doesNotContain(drill);
 
         recorded("salvage replay --to-original", 40, "", Map.of(lost, "18 records"));
         assertThat(cluster.run("salvage", "prune", "west", "--older-than", "30d")
@@ -324,9 +325,8 @@ final class SalvageCommandTest {
         "PREPARING, end-drill, 65, 5",
         "FULL_COPY, start, 70, 10",
         "FULL_COPY, start, -1, 18",
-        "FULL_COPY, end-drill, 70, 0",
-        "FULL_COPY, '', 75, 5",
-        "FULL_COPY, '', 80, 0"
+        "FULL_COPY, end-drill, 60, 0",
+        "FULL_COPY, '', 75, 5"
     })
     void onlyItsIdDeletesASalvageThatMayBeTheOnlyCopy(SalvageReason reason, String command, long lmo, int replayable) {
         String id = saved("orders", 5, reason, origin(command, lmo));
@@ -362,6 +362,25 @@ final class SalvageCommandTest {
         assertThat(pruned())
                 .contains("skipped " + torn + ", " + whole, "salvage export west " + torn)
                 .doesNotContain("salvage replay");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "failback, 80,",
+        "'', 80,",
+        "end-drill, 70,",
+        "failback, 77, 3 records",
+        "failback, 77, 3 records; complete; 15 withheld"
+    })
+    void aWholeLogIsKeptUntilItsRecordsBeforeLmoAreAccountedFor(String command, long lmo, @Nullable String replay) {
+        String id = saved("users", 21, SalvageReason.FULL_COPY, origin(command, lmo));
+        if (replay != null) {
+            recorded("salvage replay", 40, "", Map.of(id, replay));
+        }
+        assertThat(pruned()).contains("skipped " + id, "salvage export west " + id);
+
+        recorded("salvage replay", 41, "", Map.of(id, "0 records; complete"));
+        assertThat(pruned()).containsPattern(id + " .*WOULD_DELETE");
     }
 
     @Test

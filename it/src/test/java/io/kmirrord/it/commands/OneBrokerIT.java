@@ -157,7 +157,8 @@ class OneBrokerIT {
         // The source keeps less than half of the destination's records, which may be a mistake.
         assertThat(Poll.until(SOON, () -> salvages().size() == 1)).isTrue();
         assertThat(salvages().at("/0/reason").asText()).isEqualTo("FULL_COPY");
-        ok("salvage", "prune", "west", "--older-than", "1ms");
+        assertThat(ok("salvage", "prune", "west", "--older-than", "1ms").out()).contains("nothing to do", "skipped ");
+        ok("salvage", "prune", "west", salvages().at("/0/id").asText());
         assertThat(salvages()).isEmpty();
     }
 

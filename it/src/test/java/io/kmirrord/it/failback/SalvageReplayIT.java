@@ -22,6 +22,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -237,6 +239,15 @@ final class SalvageReplayIT {
         }
         assertThat(end(east, "w-table.recovered")).isNegative();
         assertThat(values(east, "w-whole.recovered")).containsExactly("lost0", "lost1");
+
+        String prune = "--cluster west salvage prune east --older-than 1ms --dry-run";
+        assertThat(run(ExitCode.OK, prune).out()).containsPattern("skipped .*whole-0/");
+        Matcher rest = Pattern.compile("has 2 records before its LMO[^`]*`mirrorctl ([^`]*)`")
+                .matcher(run(ExitCode.OK, REPLAY + " --topics whole").out());
+        assertThat(rest.find()).isTrue();
+        run(ExitCode.OK, rest.group(1));
+        assertThat(values(east, "w-whole.recovered")).containsExactly("lost0", "lost1", "common0", "common1");
+        assertThat(run(ExitCode.OK, prune).out()).containsPattern("whole-0/.*WOULD_DELETE");
     }
 
     @Test
