@@ -118,6 +118,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
                 case RecordKey.Mirror key -> touched.add(key.mirror());
                 case RecordKey.MirrorTopic key -> touched.add(key.mirror());
                 case RecordKey.RpoLimit key -> touched.add(key.mirror());
+                case RecordKey.JournalStart key -> touched.add(key.mirror());
                 case RecordKey.ConfigSync key -> touched.add(key.mirror());
                 case RecordKey.Drill key -> found.add(key.mirror());
                 case RecordKey.Lineage key -> found.add(key.mirror());

@@ -9,6 +9,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.Consistency;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Definition of a mirror in the state topic. Immutable.
  *
  * @param config as written
- * @param settings parsed from it; null if they cannot be read
+ * @param settings parsed from it, with the journal's window once that has switched itself on; null if they cannot be read
  * @param problem why the settings cannot be read; otherwise empty
  * @param sourceClusterId of the cluster that the mirror was created for, null until a daemon has queried the source
  * @param topics newest desired states by topic
@@ -47,7 +48,7 @@ record MirrorInfo(
         Set<String> limited = Set.copyOf(limits.keySet());
         String source = definition.sourceClusterId();
         try {
-            MirrorSettings settings = MirrorSettings.parse(config);
+            MirrorSettings settings = MirrorSettings.parse(Consistency.config(view, name, definition));
             List<String> running = topics.values().stream()
                     .filter(topic -> topic.state() != Desired.STOPPED)
                     .map(StateView.DesiredTopic::topic)

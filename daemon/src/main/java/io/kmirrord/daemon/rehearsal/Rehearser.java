@@ -12,13 +12,13 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.Reasons;
 import io.kmirrord.statemachine.assessment.RehearsalReason;
-import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.Consistency;
 import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.kafka.Answers;
@@ -212,10 +212,7 @@ public final class Rehearser implements StateTopic.Listener, AutoCloseable {
 
     private static List<String> salvaging(StateView view) {
         return view.mirrors().stream()
-                .filter(mirror -> view.mirror(mirror)
-                        .flatMap(definition -> MirrorSettings.usable(definition.config()))
-                        .filter(settings -> settings.consistentWindowMs() > 0)
-                        .isPresent())
+                .filter(mirror -> Consistency.isOn(view, mirror))
                 .toList();
     }
 

@@ -121,6 +121,12 @@ public sealed interface RecordKey {
     /** The RPO limits that a mirror's topics should have. Written by {@code mirrorctl}. */
     record RpoPolicy(String mirror) implements OfMirror {}
 
+    /** The use of a topic by the source's transactions; its writer is the mirror's coordinator. */
+    record TransactionUse(String mirror, String topic) implements OfTopic {}
+
+    /** The mirror's journal was switched on automatically; its writer is the mirror's coordinator. */
+    record JournalStart(String mirror) implements OfMirror {}
+
     /** A node's evidence for a mirror's pending RPO limits. */
     record RpoProof(String mirror, int nodeId) implements OfMirror {}
 

@@ -31,6 +31,8 @@ final class RecordTypes {
             entry(RecordKey.DrillOffsets.class, DrillOffsets.class),
             entry(RecordKey.RpoLimit.class, RpoLimit.class),
             entry(RecordKey.RpoPolicy.class, RpoPolicy.class),
+            entry(RecordKey.TransactionUse.class, TransactionUse.class),
+            entry(RecordKey.JournalStart.class, JournalStart.class),
             entry(RecordKey.RpoProof.class, RpoProof.class),
             entry(RecordKey.RpoReport.class, RpoReport.class),
             entry(RecordKey.ReplicaOrder.class, ReplicaOrder.class),

@@ -39,7 +39,14 @@ public sealed interface RecordValue
 
     /** The last value of a key wins, as in compaction: a clock can be set back. The time only orders different keys. */
     sealed interface Dated extends RecordValue
-            permits Lineage, SyncReport, Verification, TombstoneHistory, DrillEnd, DrillOffsets {
+            permits Lineage,
+                    TransactionUse,
+                    JournalStart,
+                    SyncReport,
+                    Verification,
+                    TombstoneHistory,
+                    DrillEnd,
+                    DrillOffsets {
         long atMs();
 
         @Override

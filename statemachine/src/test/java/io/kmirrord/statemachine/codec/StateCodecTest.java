@@ -34,6 +34,7 @@ import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.DrillEnd;
 import io.kmirrord.statemachine.view.DrillOffsets;
 import io.kmirrord.statemachine.view.Hop;
+import io.kmirrord.statemachine.view.JournalStart;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.ReplicaOrder;
@@ -46,6 +47,7 @@ import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.SyncedGroup;
 import io.kmirrord.statemachine.view.TombstoneHistory;
+import io.kmirrord.statemachine.view.TransactionUse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -326,6 +328,9 @@ final class StateCodecTest {
                         new RecordKey.Request("west", "check-1"),
                         new DaemonRequest.WriteCheck(2, Map.of(new UUID(1, 2), Map.of(3, 1_200L)), 9)),
                 new StateRecord(new RecordKey.Request("west", "rpo-3"), new DaemonRequest.RpoCheck(2, 5, true, 9)),
+                new StateRecord(
+                        new RecordKey.TransactionUse("west", "orders"), new TransactionUse(5, true, "input", 9)),
+                new StateRecord(new RecordKey.JournalStart("west"), new JournalStart(5, 9)),
                 new RpoPolicy(List.of(new RpoPolicy.Rule("pay.*", 60_000, 600_000))).record("west"),
                 new StateRecord(
                         new RecordKey.RpoProof("west", 2),

@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
+import io.kmirrord.statetopic.Consistency;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * A mirror as a consistent failover sees it in the state topic. Immutable.
  *
+ * @param settings those in effect, see {@link Consistency#settings}
  * @param topics all topics of the mirror, by name
  * @param states of their partitions in the current generation
  */
@@ -35,9 +37,8 @@ public record Scope(
 
     /** Reads a view, on its thread; empty if the mirror does not exist or its settings are invalid. */
     public static Optional<Scope> read(StateView view, String mirror) {
-        return view.mirror(mirror)
-                .flatMap(definition -> MirrorSettings.usable(definition.config())
-                        .map(settings -> of(view, mirror, definition, settings)));
+        return Consistency.of(view, mirror)
+                .map(consistency -> of(view, mirror, view.mirror(mirror).orElseThrow(), consistency.settings()));
     }
 
     private static Scope of(StateView view, String mirror, RecordValue.Mirror definition, MirrorSettings settings) {
@@ -54,6 +55,15 @@ public record Scope(
             }
         }
         return new Scope(definition, settings, topics, states);
+    }
+
+    /** Returns the same without the order that the names of the topics suggest; empty if no such order applies. */
+    public Optional<Scope> withoutDerivedOrder() {
+        Map<String, String> config = new HashMap<>(definition.config());
+        config.put(MirrorSettings.CONSISTENT, Boolean.toString(settings.consistentWindowMs() > 0));
+        return MirrorSettings.usable(config)
+                .filter(own -> !own.order().equals(settings.order()))
+                .map(own -> new Scope(definition, own, topics, states));
     }
 
     /** Returns the topics that are not stopped, by name in order. */

@@ -25,6 +25,7 @@ enum Lifetime {
             RecordKey.Lineage.class,
             RecordKey.AclSync.class,
             RecordKey.SyncReport.class,
+            RecordKey.JournalStart.class,
             RecordKey.RpoPolicy.class,
             RecordKey.RpoProof.class),
     /** Removed with its mirror, or when the mirror forgets its topic. */

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statemachine.view;
+
+/**
+ * How the source's transactions have used a topic. It is never withdrawn, so that a job that runs once a month stays covered. Immutable.
+ * Component names are those of the JSON.
+ *
+ * @param sinceGeneration of the mirror's definition: the record does not apply to a later mirror of the same name
+ * @param written whether the topic has had a transactional batch; false if transactions are only known to consume it
+ * @param linkedTo a topic of the same set, possibly this one. The topics that these names connect form a set
+ */
+public record TransactionUse(long sinceGeneration, boolean written, String linkedTo, long atMs)
+        implements RecordValue.Dated {}
