@@ -122,6 +122,13 @@ public enum SyncReason {
             MoveRule.SURROUNDINGS,
             "the prefix renames the internal topics of a Kafka Streams application, which will not find them",
             "move them to a mirror without a prefix"),
+    GROUP_ON_BOTH(
+            MoveRule.SURROUNDINGS,
+            "a group runs on both clusters, so the sync does not advance it",
+            "delete its offsets on the destination to return it to the sync, or add it to groups.exclude"),
+    AWAITS_RECORDS(
+            "group offsets do not advance until the destination has the records that the source had when they were read",
+            "no action is needed unless the topic's lag persists"),
     AHEAD_OF_COPY("the group has consumed records that are not replicated yet", "no action is needed"),
     GROUP_ACTIVE(
             "the group has members on the destination, so its offsets are not synced",

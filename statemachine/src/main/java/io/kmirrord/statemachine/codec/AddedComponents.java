@@ -103,6 +103,10 @@ final class AddedComponents {
             new Added(RecordValue.GroupSync.class, "cutsOwed", List.of()),
             new Added(RecordValue.GroupSync.class, "ownPlaces", List.of()),
             new Added(RecordValue.GroupSync.class, "groups", List.of()),
+            new Added(RecordValue.GroupSync.class, "localGroups", List.of()),
+            new Added(RecordValue.GroupSync.class, "firstEnds", Map.of()),
+            // An earlier mirrorctl has no such option.
+            new Added(DaemonRequest.PromotionCheck.class, "confirmConsumers", true),
             new Added(SyncedGroup.class, "vanishedMs", 0),
             new Added(CutOwed.class, "seen", -1),
             new Added(RecordValue.ConfigSync.class, "origins", ConfigOrigins.NONE),

@@ -84,7 +84,9 @@ public final class RecordSize {
                         sync.cutsOwed(),
                         sync.ownPlaces(),
                         sync.groups(),
-                        sync.atMs()));
+                        sync.atMs(),
+                        sync.localGroups(),
+                        sync.firstEnds()));
     }
 
     private static RecordValue.Operation shortened(RecordValue.Operation operation) {

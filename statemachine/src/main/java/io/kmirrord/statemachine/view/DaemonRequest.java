@@ -105,8 +105,15 @@ public sealed interface DaemonRequest extends RecordValue {
      * @param quietMs for how long the source's end offsets must be unchanged before the stop
      * @param stoppedMs {@link #BEFORE_STOP}, or the {@code atMs} of the desired states that the promotion wrote
      * @param assessed whether mirrorctl applies the {@code MoveTable} afterwards, so that the operator can accept a finding
+     * @param confirmConsumers whether a group may be left unsynced because it runs on both clusters
      */
-    record PromotionCheck(List<String> topics, long quietMs, long stoppedMs, long expiresMs, boolean assessed)
+    record PromotionCheck(
+            List<String> topics,
+            long quietMs,
+            long stoppedMs,
+            long expiresMs,
+            boolean assessed,
+            boolean confirmConsumers)
             implements CoordinatorRequest {
         public static final long BEFORE_STOP = -1;
 
@@ -114,6 +121,11 @@ public sealed interface DaemonRequest extends RecordValue {
 
         public PromotionCheck {
             topics = List.copyOf(topics);
+        }
+
+        /** Creates a request that confirms no consumers. */
+        public PromotionCheck(List<String> topics, long quietMs, long stoppedMs, long expiresMs, boolean assessed) {
+            this(topics, quietMs, stoppedMs, expiresMs, assessed, false);
         }
 
         public boolean afterStop() {

@@ -299,6 +299,9 @@ public sealed interface RecordValue
      * @param ownPlaces groups that have their own offsets on the destination, in order: they had members, or were ahead of a source offset
      *     that had not moved backwards. A list as long as {@link #MOST_OWN_PLACES} stands for all groups
      * @param groups origins of the offsets of synced groups, in order; an earlier release drops them when it writes
+     * @param localGroups groups that clients of the destination have used in this generation, in order; the sync does not advance them
+     * @param firstEnds by partition, where its first replication ends, if its first round found that incomplete. Until then it holds
+     *     back no group
      */
     record GroupSync(
             long revision,
@@ -307,7 +310,9 @@ public sealed interface RecordValue
             List<CutOwed> cutsOwed,
             List<String> ownPlaces,
             List<SyncedGroup> groups,
-            long atMs)
+            long atMs,
+            List<String> localGroups,
+            Map<Integer, Long> firstEnds)
             implements Revised {
         /** Keeps the record small. */
         public static final int MOST_OWN_PLACES = 1_000;
@@ -321,6 +326,20 @@ public sealed interface RecordValue
             cutsOwed = List.copyOf(cutsOwed);
             ownPlaces = List.copyOf(ownPlaces);
             groups = List.copyOf(groups);
+            localGroups = List.copyOf(localGroups);
+            firstEnds = Map.copyOf(firstEnds);
+        }
+
+        /** Creates a record without local groups and first replications. */
+        public GroupSync(
+                long revision,
+                List<Integer> partitions,
+                List<String> cutsFollowed,
+                List<CutOwed> cutsOwed,
+                List<String> ownPlaces,
+                List<SyncedGroup> groups,
+                long atMs) {
+            this(revision, partitions, cutsFollowed, cutsOwed, ownPlaces, groups, atMs, List.of(), Map.of());
         }
     }
 
