@@ -277,6 +277,15 @@ groups:
           summary: "Topics of mirror {{ $labels.mirror }} that are not replicated because a drill was not ended: {{ $value }}"
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrorddrillrunning
 
+      - alert: KmirrordWiderAccess
+        expr: sum by (cluster, mirror) (kmirrord_findings{code="WIDER_ACCESS"}) > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Topics of mirror {{ $labels.mirror }} that principals can read whom the source denies: {{ $value }}"
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordwideraccess
+
       - alert: KmirrordNoStandby
         expr: max by (cluster, mirror) (kmirrord_mirror_topics_without_standby) > 0
         for: 15m

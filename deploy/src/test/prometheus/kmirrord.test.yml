@@ -569,6 +569,21 @@ tests:
           - labels: 'ALERTS{alertname="KmirrordDrillRunning",alertstate="firing",mirror="west",severity="warning"}'
             value: 1
 
+  - name: KmirrordWiderAccess
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_findings{code="WIDER_ACCESS",reason="WIDER_ACCESS",mirror="west",instance="e1:9464"}'
+        values: '0 0 1x20'
+    promql_expr_test:
+      - eval_time: 6m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 7m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordWiderAccess",alertstate="firing",mirror="west",severity="critical"}'
+            value: 1
+
   - name: KmirrordNoStandby
     interval: 1m
     input_series:

@@ -45,6 +45,9 @@ public enum RefusalCode {
             "the topic is to use tiered storage, which a node does not support",
             "upgrade the named nodes, or exclude the topic"),
     DESTINATION_UNAUTHORIZED("the daemons lack a permission on the destination", "grant the named permission"),
+    WIDER_ACCESS(
+            "the daemons cannot keep the principals whom the source denies from reading the topic on the destination",
+            "add the named ACLs or an authorizer, or start it with `--accept WIDER_ACCESS`"),
     NO_LEADER_EPOCH(
             "the source reports no leader epoch for a partition",
             "use Kafka 2.1 or later, and give every partition a leader"),

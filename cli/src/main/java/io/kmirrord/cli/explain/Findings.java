@@ -75,6 +75,7 @@ final class Findings {
             Map.entry(FindingCode.UNDER_MIN_ISR, "UnderMinIsr"),
             Map.entry(FindingCode.BRIDGE_NOT_LINKED, "BridgeDown"),
             Map.entry(FindingCode.REHEARSAL_FAILED, "RehearsalFailed"),
+            Map.entry(FindingCode.WIDER_ACCESS, "WiderAccess"),
             Map.entry(FindingCode.RPO_AT_RISK, "RpoAtRisk"),
             Map.entry(FindingCode.RPO_NOT_IN_FORCE, "RpoNotInForce"),
             Map.entry(FindingCode.UNVERIFIED, "Unverified"),

@@ -13,6 +13,7 @@ import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.codec.RecordSize;
+import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Names;
@@ -66,6 +67,7 @@ public record ReverseMirror(
             "source.address.map",
             MirrorSettings.IGNORED_NODES,
             Precaution.DISMISSED,
+            AclSettings.WIDER_ACCESS,
             TopicNames.PREFIX,
             TopicNames.SOURCE_PREFIX);
 

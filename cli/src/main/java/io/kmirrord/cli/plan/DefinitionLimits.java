@@ -3,13 +3,17 @@ package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.codec.RecordSize;
+import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.settings.MirrorSetting;
+import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.settings.Setting;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Releases;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -47,6 +51,7 @@ public final class DefinitionLimits {
         Map<String, String> changed = new TreeMap<>(next.config());
         present.ifPresent(stored -> changed.entrySet().removeAll(stored.config().entrySet()));
         requireLengths(key.mirror(), changed);
+        requireRelease(view, key.mirror(), next, changed);
         long before = present.map(stored -> bytesOnceStarted(key, stored)).orElse(0L);
         long after = bytesOnceStarted(key, next);
         if (after > MAX_BYTES && after > before) {
@@ -59,6 +64,23 @@ public final class DefinitionLimits {
         // The removal of an oversized value is the remedy for an exceeded quota.
         if (after > before / 2) {
             StateQuota.of(view, key.mirror(), next.atMs()).require();
+        }
+    }
+
+    /** A daemon of the previous release stops replicating a mirror whose settings it cannot use. */
+    private static void requireRelease(
+            StateView view, String mirror, RecordValue.Mirror next, Map<String, String> changed) {
+        List<String> older = Releases.componentsBefore(view, Releases.CURRENT, next.atMs());
+        boolean withoutRules = MirrorSettings.usable(next.config())
+                .filter(settings ->
+                        settings.acls().enabled() && settings.acls().includes().isEmpty())
+                .isPresent();
+        if (!older.isEmpty() && (withoutRules || changed.containsKey(AclSettings.WIDER_ACCESS))) {
+            throw CliError.BAD_SETTINGS.withRemedy(
+                    "finish the upgrade, then retry",
+                    mirror,
+                    " " + (withoutRules ? "acls.sync.enabled without acls.include" : AclSettings.WIDER_ACCESS)
+                            + " needs release " + Releases.CURRENT + ", but the cluster has " + older.getFirst());
         }
     }
 

@@ -127,6 +127,7 @@ record FindingReport(
             case UNDER_MIN_ISR -> partitions + " below min.insync.replicas";
             case BRIDGE_NOT_LINKED -> "the storage bridge is not linked on " + nodes;
             case REHEARSAL_FAILED -> Rehearsals.text(finding, mirror.evidence());
+            case WIDER_ACCESS -> Plural.of(finding.count(), "topic") + " more open than on the source";
             case DAEMON_DOWN -> "no working daemon on " + nodes;
             case NOT_IN_DESIRED_STATE -> partitions + " not in the desired state";
             case DRILL_RUNNING -> Plural.of(finding.count(), "topic") + " not replicated during a drill";

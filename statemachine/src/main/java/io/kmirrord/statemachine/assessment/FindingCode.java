@@ -118,6 +118,15 @@ public enum FindingCode {
             Text.QUOTATION,
             "a failover could fail, because its rehearsal did",
             "run `mirrorctl check MIRROR` for the cause and its remedy"),
+    WIDER_ACCESS(
+            Health.CRITICAL,
+            MoveRule.SURROUNDINGS,
+            Scope.ITEMS,
+            Subject.of(MirrorReports.ACCESS),
+            Name.CODE,
+            Text.LONG,
+            "principals whom the source denies can read the topic on the destination",
+            "add the ACLs that `mirrorctl describe MIRROR --all` prints, or accept it with `mirrorctl config MIRROR --set acls.wider.access.accepted=true`"),
     RPO_AT_RISK(
             Health.WARNING,
             MoveRule.RPO,

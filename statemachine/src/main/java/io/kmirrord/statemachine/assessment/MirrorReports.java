@@ -22,6 +22,9 @@ public final class MirrorReports {
     /** Subject of the reports about stopped topics whose tombstones will soon expire. */
     public static final String DEADLINES = "deadlines";
 
+    /** Subject of the reports about topics that are more open than on the source. */
+    public static final String ACCESS = "access";
+
     static final String DRILL = "drill";
 
     private MirrorReports() {}

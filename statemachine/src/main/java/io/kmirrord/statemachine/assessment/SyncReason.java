@@ -146,6 +146,10 @@ public enum SyncReason {
             MoveRule.SURROUNDINGS,
             "the destination keeps ACLs that the source may have lost",
             "if they are needed, restore them on the source before source.shrink.delay.ms ends"),
+    DENY_KEPT(
+            MoveRule.SURROUNDINGS,
+            "the destination keeps a DENY of READ that the source no longer has",
+            "remove it with the command that `mirrorctl describe MIRROR --all` prints"),
     USERS_MISSING(
             MoveRule.SURROUNDINGS,
             "a SCRAM user of the source cannot authenticate on the destination",

@@ -95,6 +95,7 @@ final class AddedComponents {
             new Added(DaemonRequest.StartRequest.class, "confirmedLoss", 0),
             new Added(DaemonRequest.StartRequest.class, "replaceEmpty", false),
             new Added(DaemonRequest.StartRequest.class, "confirmConsumers", false),
+            new Added(DaemonRequest.StartRequest.class, "acceptWiderAccess", false),
             new Added(DaemonRequest.StartRequest.class, "fromMs", DaemonRequest.StartRequest.EARLIEST),
             new Added(DaemonRequest.CheckRequest.class, "start", false),
             new Added(DaemonRequest.PromotionCheck.class, "assessed", false),

@@ -2,6 +2,7 @@
 package io.kmirrord.statemachine.settings;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -14,6 +15,7 @@ import java.util.Optional;
 public record AclSettings(
         boolean enabled, List<AclRule> includes, List<AclRule> excludes, long intervalMs, Writes writes) {
     public static final String WRITE_SCOPE = "acls.write.scope";
+    public static final String WIDER_ACCESS = "acls.wider.access.accepted";
 
     /** The exclusions that {@code migrate-mm2} generated before 0.7.0, which keep every producer out after a failover. */
     private static final List<AclRule> MIGRATION_EXCLUDES = AclRule.list("topic;*;WRITE;ALLOW;*,topic;*;ALL;ALLOW;*");
@@ -51,7 +53,13 @@ public record AclSettings(
         return includes.isEmpty() ? new AclSettings(enabled, AclRule.list(ALL), excludes, intervalMs, writes) : this;
     }
 
+    /** Returns whether the operator has accepted that the destination is more open than the source. */
+    public static boolean acceptsWiderAccess(Map<String, String> config) {
+        return new SettingsReader(config).get(MirrorSetting.ACLS_WIDER_ACCESS);
+    }
+
     static AclSettings from(SettingsReader reader) {
+        reader.get(MirrorSetting.ACLS_WIDER_ACCESS);
         boolean enabled = reader.get(MirrorSetting.ACLS_ENABLED);
         if (enabled) {
             // It has no default: the operator declares the scope.

@@ -219,6 +219,11 @@ public final class MirrorSetting {
             AclSettings.WRITE_SCOPE,
             AclSettings.Writes.ALL,
             "[Write permissions](acls.md#write-permissions) that are synced: `all` that are selected, or only those that cover no other topics than `mirrored` ones");
+    static final Setting<Boolean> ACLS_WIDER_ACCESS = TABLE.flag(
+            AclSettings.WIDER_ACCESS,
+            false,
+            "Whether topics are mirrored although principals can [read them on the destination](acls.md#restrictions) whom the"
+                    + " source denies. Set by `start --accept WIDER_ACCESS`");
     static final Setting<Long> ACLS_INTERVAL =
             TABLE.number("acls.sync.interval.ms", 60_000, 100, DAY_MS, "Interval between ACL syncs");
 

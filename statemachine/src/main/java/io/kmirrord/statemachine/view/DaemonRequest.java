@@ -33,6 +33,7 @@ public sealed interface DaemonRequest extends RecordValue {
      * @param fromMs first record of new topics: {@link #EARLIEST}, {@link #LATEST}, or the oldest since this wall clock
      * @param replaceEmpty whether another destination topic of the same name is deleted if it was never written to
      * @param confirmConsumers whether partitions may be truncated although groups with members consume them
+     * @param acceptWiderAccess whether the mirror is to store that its topics may be more open than on the source
      */
     record StartRequest(
             List<String> includes,
@@ -44,7 +45,8 @@ public sealed interface DaemonRequest extends RecordValue {
             long fromMs,
             long expiresMs,
             boolean replaceEmpty,
-            boolean confirmConsumers)
+            boolean confirmConsumers,
+            boolean acceptWiderAccess)
             implements TopicStart {
         /** All records that the source has. */
         public static final long EARLIEST = -2;
@@ -54,6 +56,32 @@ public sealed interface DaemonRequest extends RecordValue {
         public StartRequest {
             includes = List.copyOf(includes);
             excludes = List.copyOf(excludes);
+        }
+
+        /** Creates a request that does not accept wider access. */
+        public StartRequest(
+                List<String> includes,
+                List<String> excludes,
+                long generation,
+                boolean overwriteLocal,
+                boolean confirmCut,
+                long confirmedLoss,
+                long fromMs,
+                long expiresMs,
+                boolean replaceEmpty,
+                boolean confirmConsumers) {
+            this(
+                    includes,
+                    excludes,
+                    generation,
+                    overwriteLocal,
+                    confirmCut,
+                    confirmedLoss,
+                    fromMs,
+                    expiresMs,
+                    replaceEmpty,
+                    confirmConsumers,
+                    false);
         }
 
         /** Creates a request that replaces no topic and does not confirm active consumers. */
@@ -193,6 +221,13 @@ public sealed interface DaemonRequest extends RecordValue {
             mirroredEnds = Map.copyOf(mirroredEnds);
         }
     }
+
+    /**
+     * Restrict the readers of a topic's recovered topic to those of the topic itself. The outcome is done if it is no more open.
+     *
+     * @param principal that replays the records; empty if it is unknown
+     */
+    record RestrictRecovered(int nodeId, String topic, String principal, long expiresMs) implements NodeRequest {}
 
     /** Test that every source broker accepts RPO confirmations. The outcome's details are {@link RpoOutcome.Probed}. */
     record RpoProbe(int nodeId, long expiresMs) implements NodeRequest {}

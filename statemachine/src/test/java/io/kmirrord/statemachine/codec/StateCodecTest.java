@@ -327,6 +327,9 @@ final class StateCodecTest {
                 new StateRecord(
                         new RecordKey.Request("west", "check-1"),
                         new DaemonRequest.WriteCheck(2, Map.of(new UUID(1, 2), Map.of(3, 1_200L)), 9)),
+                new StateRecord(
+                        new RecordKey.Request("west", "replay-1"),
+                        new DaemonRequest.RestrictRecovered(2, "orders", "User:recovery", 9)),
                 new StateRecord(new RecordKey.Request("west", "rpo-3"), new DaemonRequest.RpoCheck(2, 5, true, 9)),
                 new StateRecord(
                         new RecordKey.TransactionUse("west", "orders"), new TransactionUse(5, true, "input", 9)),

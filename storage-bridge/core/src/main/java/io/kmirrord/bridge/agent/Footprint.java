@@ -5,6 +5,7 @@ import io.kmirrord.bridge.kafka.ReflectiveMembers;
 import io.kmirrord.bridge.link.DeclaredMember;
 import io.kmirrord.bridge.link.Feature;
 import io.kmirrord.bridge.link.Hook;
+import io.kmirrord.bridge.wire.AccessQuery;
 import io.kmirrord.bridge.wire.LowDisk;
 import io.kmirrord.bridge.wire.TransactionQuery;
 import java.io.PrintStream;
@@ -44,6 +45,12 @@ final class Footprint {
                     "Reports which mirror partitions have a transactional producer. Requires DESCRIBE on the cluster.",
                     "No.",
                     "The readiness report lists every producer instead."),
+            new Entry(
+                    "DescribeConfigs for `" + AccessQuery.RESOURCE + "`",
+                    Feature.CORE,
+                    "Reports the caller's own principal and, with DESCRIBE on the cluster, `allow.everyone.if.no.acl.found`.",
+                    "No.",
+                    "The daemons add no first ACL to a topic, and a start that needs one is rejected."),
             new Entry(
                     "OffsetForLeaderEpoch with a tagged field",
                     Feature.CORE,

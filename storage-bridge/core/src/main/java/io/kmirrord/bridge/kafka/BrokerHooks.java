@@ -133,6 +133,7 @@ public final class BrokerHooks implements HookTarget {
         return moved.turnsAway(apis, request)
                 || confirms((KafkaApis) apis, request)
                 || disks.serves((KafkaApis) apis, request)
+                || AccessQueries.serves(node, (KafkaApis) apis, request)
                 || TransactionQueries.serves(node, (KafkaApis) apis, request)
                 || TruncationQueries.serves(node, (KafkaApis) apis, request);
     }
