@@ -318,7 +318,8 @@ public sealed interface RecordValue
         public static final int MOST_OWN_PLACES = 1_000;
 
         /** Before anything was synced. */
-        public static final GroupSync NONE = new GroupSync(0, List.of(), List.of(), List.of(), List.of(), List.of(), 0);
+        public static final GroupSync NONE =
+                new GroupSync(0, List.of(), List.of(), List.of(), List.of(), List.of(), 0, List.of(), Map.of());
 
         public GroupSync {
             partitions = List.copyOf(partitions);
@@ -328,18 +329,6 @@ public sealed interface RecordValue
             groups = List.copyOf(groups);
             localGroups = List.copyOf(localGroups);
             firstEnds = Map.copyOf(firstEnds);
-        }
-
-        /** Creates a record without local groups and first replications. */
-        public GroupSync(
-                long revision,
-                List<Integer> partitions,
-                List<String> cutsFollowed,
-                List<CutOwed> cutsOwed,
-                List<String> ownPlaces,
-                List<SyncedGroup> groups,
-                long atMs) {
-            this(revision, partitions, cutsFollowed, cutsOwed, ownPlaces, groups, atMs, List.of(), Map.of());
         }
     }
 

@@ -65,7 +65,8 @@ final class RecordSizeTest {
                 .map(number -> topic + "-" + number + "/1798000000000-1048576-12")
                 .toList();
         RecordKey key = share ? new RecordKey.ShareGroupSync("m", topic, 5) : new RecordKey.GroupSync("m", topic, 5);
-        RecordValue sync = new RecordValue.GroupSync(1, partitions, ids, List.of(), List.of(), List.of(), 5);
+        RecordValue sync =
+                new RecordValue.GroupSync(1, partitions, ids, List.of(), List.of(), List.of(), 5, List.of(), Map.of());
         StateCodec codec = new StateCodec();
         Decoded read = codec.decode(codec.encode(key), codec.encode(fitted(key, sync)));
         assertThat(read.equals(new Decoded.Known(new StateRecord(key, sync)))).isTrue();

@@ -213,7 +213,9 @@ final class StateCodecTest {
                                 List.of("h"),
                                 List.of(new SyncedGroup(
                                         "g", SyncedGroup.Origin.SYNC, false, "5f0c2b7e91d43a68", 2_590)),
-                                2_600)),
+                                2_600,
+                                List.of(),
+                                Map.of())),
                 new StateRecord(
                         new RecordKey.ConfigSync("west", "orders", 17),
                         new RecordValue.ConfigSync(
@@ -248,7 +250,8 @@ final class StateCodecTest {
                 new StateRecord(new RecordKey.Request("west", "r-10"), new DaemonRequest.SyncRequest(9_000)),
                 new StateRecord(
                         new RecordKey.ShareGroupSync("west", "orders", 17),
-                        new RecordValue.GroupSync(1, List.of(0), List.of(), List.of(), List.of(), List.of(), 2_600)),
+                        new RecordValue.GroupSync(
+                                1, List.of(0), List.of(), List.of(), List.of(), List.of(), 2_600, List.of(), Map.of())),
                 new StateRecord(
                         new RecordKey.Request("west", "r-11"),
                         new DaemonRequest.DiffRequest(List.of("orders.*"), List.of("topics", "quotas"), 9_000)),
@@ -444,7 +447,15 @@ final class StateCodecTest {
         String older = "{\"type\":\"GroupSync\",\"v\":1,\"partitions\":[0,1],"
                 + "\"cutsFollowed\":[\"orders-0/17-12-7\"],\"atMs\":2600}";
         RecordValue.GroupSync read = new RecordValue.GroupSync(
-                3, List.of(0, 1), List.of("orders-0/17-12-7"), List.of(), List.of(), List.of(), 2_600);
+                3,
+                List.of(0, 1),
+                List.of("orders-0/17-12-7"),
+                List.of(),
+                List.of(),
+                List.of(),
+                2_600,
+                List.of(),
+                Map.of());
         assertThat(codec.decode(bytes(key), bytes(older)))
                 .isEqualTo(new Known(new StateRecord(new RecordKey.GroupSync("west", "orders", 17), read)));
     }

@@ -138,7 +138,9 @@ final class GroupRecords {
                         sync.cutsOwed(),
                         sync.ownPlaces(),
                         groups,
-                        nowMs));
+                        nowMs,
+                        List.of(),
+                        Map.of()));
     }
 
     /** Returns the new record, with the revision, origins and time of the previous one. */
@@ -168,7 +170,9 @@ final class GroupRecords {
                 List.copyOf(owed),
                 ownPlaces(topic, before.ownPlaces()),
                 before.groups(),
-                before.atMs());
+                before.atMs(),
+                List.of(),
+                Map.of());
     }
 
     /** Returns whether a truncation is still owed. It stays owed if this round did not see the group. */

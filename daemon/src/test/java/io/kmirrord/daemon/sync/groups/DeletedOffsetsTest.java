@@ -276,7 +276,8 @@ final class DeletedOffsetsTest {
     void offsetsThatAnEarlierReleaseSyncedAreAdopted() {
         site.topic.put(
                 new RecordKey.GroupSync(MIRROR, "a", 7),
-                new RecordValue.GroupSync(9, List.of(0, 1), List.of(), List.of(), List.of(), List.of(), 0));
+                new RecordValue.GroupSync(
+                        9, List.of(0, 1), List.of(), List.of(), List.of(), List.of(), 0, List.of(), Map.of()));
         coordinatorChanges(true);
         round();
         site.source.delete("g");

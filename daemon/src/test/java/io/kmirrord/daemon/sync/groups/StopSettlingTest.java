@@ -135,7 +135,9 @@ final class StopSettlingTest {
                         List.of(new CutOwed("owes", 1, 20, 30), new CutOwed("other", 1, 20, 25)),
                         List.of(),
                         List.of(),
-                        0));
+                        0,
+                        List.of(),
+                        Map.of()));
         done(settling(Duration.ofSeconds(10)).settle(MIRROR, A1));
         assertThat(site.here.committed("owes", A1)).isEqualTo(at(20, -1));
         assertThat(site.here.committed("other", A1)).isEqualTo(at(30, 3));
@@ -220,7 +222,15 @@ final class StopSettlingTest {
         site.topic.put(
                 new RecordKey.GroupSync(MIRROR, "a", 7),
                 new RecordValue.GroupSync(
-                        1, List.of(0, 1), List.of(), List.of(new CutOwed("owes", 1, 10, 30)), List.of(), List.of(), 0));
+                        1,
+                        List.of(0, 1),
+                        List.of(),
+                        List.of(new CutOwed("owes", 1, 10, 30)),
+                        List.of(),
+                        List.of(),
+                        0,
+                        List.of(),
+                        Map.of()));
         UUID id = Objects.requireNonNull(
                         site.topic.ask(view -> view.topics(MIRROR)).get("a"))
                 .topicId();
