@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic;
 
+import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.Printable;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +73,10 @@ public record ApplicationAcls(String stateTopic, String progressTopic) {
     public boolean includesOurs(ResourcePattern pattern) {
         String name = pattern.name();
         List<String> ours = switch (pattern.resourceType()) {
-            case TOPIC -> List.of("__", stateTopic, progressTopic);
+            case TOPIC ->
+                Names.hasApplicationPrefix(name)
+                        ? List.of(stateTopic, progressTopic)
+                        : List.of("__", stateTopic, progressTopic);
             case TRANSACTIONAL_ID -> List.of("kmirrord-");
             default -> List.of();
         };

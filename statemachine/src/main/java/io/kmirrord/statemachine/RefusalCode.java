@@ -55,7 +55,9 @@ public enum RefusalCode {
     GENERATION_OVERTAKEN("another start of the topic came first", "check `mirrorctl history MIRROR`, then retry"),
     WITHDRAWN(
             "a stop withdrew the start while it was served", "check `mirrorctl history MIRROR` before you start again"),
-    INTERNAL_TOPIC("the topic is internal", "remove it from `--topics`"),
+    INTERNAL_TOPIC(
+            "the topic starts with `__`, and has no known application's prefix or awaits the destination's upgrade",
+            "remove it from `--topics`, or exclude it"),
     COPIED_WHOLE("a compacted topic must be replicated in full", "start it without `--from`"),
     LOCAL_RECORDS(
             "the start would truncate records that clients wrote on the destination",

@@ -38,7 +38,7 @@ public final class Patterns {
     /**
      * Returns the patterns, unless they name a topic that is never mirrored.
      *
-     * @param reserved names that are internal in this installation, besides those that begin with two underscores
+     * @param reserved names that are internal in this installation, besides those of {@link Names#isInternal}
      * @throws io.kmirrord.cli.io.CliException RESERVED_TOPIC
      */
     public static TopicPatterns withoutReserved(TopicPatterns patterns, Set<String> reserved) {

@@ -5,6 +5,7 @@ import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.util.ArrayList;
@@ -84,6 +85,12 @@ public record Explanation(String name, List<MirrorReport> mirrors, List<Finding>
             return new Finding(
                     "mirror " + mirror + " excludes topic " + topic + " with pattern " + excluded.get(),
                     "mirrorctl config " + mirror + " --remove-exclude " + Commands.word(excluded.get()));
+        }
+        if (Names.isInternal(topic)) {
+            return new Finding(
+                    "mirror " + mirror + " never replicates topic " + topic
+                            + ", because it starts with '__' and has no known application's prefix",
+                    "");
         }
         if (Editions.skipsAsTooling(definition, topic)) {
             return new Finding(

@@ -16,7 +16,7 @@ public final class Reasons {
     /** The reason of TOPIC_MISSING once discovery has ended, and only the history of the failover names the topic. */
     public static final String MISSING_AT_FAILOVER = "MISSING_AT_FAILOVER";
 
-    /** Discovery skips these although the source is not known to have a topic that should be replicated. */
+    /** Discovery skips these although the source is not known to have a topic that can be replicated. */
     private static final Set<String> NO_SUCH_TOPIC =
             Set.of(RefusalCode.NO_TOPIC.name(), RefusalCode.INTERNAL_TOPIC.name());
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.settings;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Validation rules for names. Pure. */
@@ -15,6 +16,16 @@ public final class Names {
     private static final Pattern TOOLING = Pattern.compile("strimzi[.]cruisecontrol[.].+"
             + "|_confluent-(metrics|monitoring|telemetry-metrics|controlcenter-.+)|_confluent_balancer_.+"
             + "|mm2-(configs|offsets|status|offset-syncs)[.].+[.]internal");
+
+    /**
+     * The prefixes of topics that look internal, but have the state of applications: Debezium's heartbeats, and the topics of Kafka Connect
+     * and MSK Connect. The storage bridge has the same list.
+     */
+    public static final List<String> APPLICATION_PREFIXES =
+            List.of("__debezium", "__connect", "__kafka-connect", "__kafka_connect", "__amazon_msk_connect");
+
+    private static final Pattern OF_KAFKA_OR_KMIRRORD = Pattern.compile(
+            "__(consumer_offsets|transaction_state|share_group_state|cluster_metadata|remote_log_metadata|mirror_.+|kmirrord.*)");
 
     private Names() {}
 
@@ -62,9 +73,19 @@ public final class Names {
         return PRINCIPAL.matcher(name).matches();
     }
 
-    /** Returns whether a topic is internal, to Kafka or kmirrord, and so never mirrored. */
+    /** Returns whether a topic may be internal to Kafka, kmirrord or a plugin, and so is never mirrored. */
     public static boolean isInternal(String topic) {
-        return topic.startsWith(INTERNAL_PREFIX);
+        return topic.startsWith(INTERNAL_PREFIX) && !hasApplicationPrefix(topic);
+    }
+
+    /** Returns whether a topic is mirrored although it starts with two underscores, which releases before 0.8.0 reject. */
+    public static boolean hasApplicationPrefix(String topic) {
+        return APPLICATION_PREFIXES.stream().anyMatch(topic::startsWith);
+    }
+
+    /** Returns whether a topic is never mirrored although it is neither Kafka's nor kmirrord's, so that reports must name it. */
+    public static boolean isLeftBehind(String topic) {
+        return isInternal(topic) && !OF_KAFKA_OR_KMIRRORD.matcher(topic).matches();
     }
 
     /** Returns whether a topic belongs to a tool that describes one cluster, and would mislead the same tool on another. */

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /**
  * Maps topic names between a mirror's source and its destination, whose names are called local. The mapping is one to one.
- * Internal topics, whose names start with {@code __}, have the same name on both sides. Immutable.
+ * {@link Names#isInternal Internal} topics have the same name on both sides. Immutable.
  *
  * @param sourcePrefix removed from source names; source topics without it have no local name. Empty: none
  * @param localPrefix added to the rest. Empty: none

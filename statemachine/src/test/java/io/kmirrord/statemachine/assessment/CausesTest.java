@@ -188,7 +188,7 @@ final class CausesTest {
         assertThat(Reasons.of(FindingCode.PARTITION_FAILED, "LOG_MOVED").rule()).isEqualTo(MoveRule.DIVERGED);
         assertThat(SyncReason.isProblem("INTERNAL_TOPIC")).isFalse();
         assertThat(Reasons.of(FindingCode.NOT_SYNCED, "INTERNAL_TOPIC").meaning())
-                .isEqualTo("the topic is internal");
+                .startsWith("the topic starts with `__`");
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Releases;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.HashMap;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param starts open requests to start topics, or to preview a start
  * @param deletedAtSource by topic id, how many partitions are FAILED in the current generation because the source no longer has the topic
  * @param reports on topics that discovery skipped
+ * @param upgraded see {@link Releases#isUpgraded}
  */
 public record MirrorFacts(
         String mirror,
@@ -42,7 +44,8 @@ public record MirrorFacts(
         Map<String, String> elsewhere,
         Map<RecordKey.Request, DaemonRequest.TopicStart> starts,
         Map<UUID, Integer> deletedAtSource,
-        Map<RecordKey.SyncReport, RecordValue.SyncReport> reports) {
+        Map<RecordKey.SyncReport, RecordValue.SyncReport> reports,
+        boolean upgraded) {
 
     public MirrorFacts {
         own = Map.copyOf(own);
@@ -97,7 +100,8 @@ public record MirrorFacts(
                     elsewhere(view, mirror),
                     starts,
                     deleted,
-                    SyncReports.of(view, mirror, SyncReports.TOPICS));
+                    SyncReports.of(view, mirror, SyncReports.TOPICS),
+                    Releases.isUpgraded(view, nowMs));
         });
     }
 
@@ -113,7 +117,8 @@ public record MirrorFacts(
                 elsewhere,
                 Map.of(key, preview),
                 deletedAtSource,
-                reports);
+                reports,
+                upgraded);
     }
 
     /**
@@ -141,7 +146,8 @@ public record MirrorFacts(
                 elsewhere,
                 starts,
                 deletedAtSource,
-                reports);
+                reports,
+                upgraded);
     }
 
     /** Returns whether the mirror had topics and all of them are stopped, so that the next start resets its patterns. */

@@ -39,7 +39,13 @@ public final class NameConflicts {
         Map<String, SourceTopic> topics = new HashMap<>(source.topics());
         topics.keySet().removeAll(copies.keySet());
         return new SourceTopics(
-                source.clusterId(), topics, source.unavailable(), source.notAllowed(), Map.of(), copies);
+                source.clusterId(),
+                topics,
+                source.unavailable(),
+                source.notAllowed(),
+                Map.of(),
+                copies,
+                source.leftBehind());
     }
 
     /**
@@ -104,7 +110,8 @@ public final class NameConflicts {
         }
         Map<String, String> unavailable = new HashMap<>(source.unavailable());
         conflicts.forEach((name, why) -> unavailable.put(name, why.joined()));
-        return new SourceTopics(source.clusterId(), topics, unavailable, source.notAllowed(), conflicts, copies);
+        return new SourceTopics(
+                source.clusterId(), topics, unavailable, source.notAllowed(), conflicts, copies, source.leftBehind());
     }
 
     private static boolean isPrefixed(String name, String original) {

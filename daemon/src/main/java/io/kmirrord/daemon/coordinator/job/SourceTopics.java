@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param notAllowed the unavailable topics that the source's profile on this host does not allow
  * @param conflicts the unavailable topics that the destination cannot have under the mirror's name for them
  * @param copies why a topic is ignored, by name: it is the source's mirror of a destination topic
+ * @param leftBehind see {@link Names#isLeftBehind}
  */
 public record SourceTopics(
         @Nullable String clusterId,
@@ -34,7 +35,8 @@ public record SourceTopics(
         Map<String, String> unavailable,
         Set<String> notAllowed,
         Map<String, Clauses> conflicts,
-        Map<String, String> copies) {
+        Map<String, String> copies,
+        Set<String> leftBehind) {
 
     public SourceTopics {
         topics = Map.copyOf(topics);
@@ -42,6 +44,7 @@ public record SourceTopics(
         notAllowed = Set.copyOf(notAllowed);
         conflicts = Map.copyOf(conflicts);
         copies = Map.copyOf(copies);
+        leftBehind = Set.copyOf(leftBehind);
     }
 
     /** Returns the code for a topic that is not in {@link #topics}. */
@@ -78,16 +81,20 @@ public record SourceTopics(
                 mirrored.put(name, new SourceTopic(name, id, false, topic.partitions()));
             }
         });
-        return new SourceTopics(clusterId, mirrored, unavailable, notAllowed, conflicts, copies);
+        return new SourceTopics(clusterId, mirrored, unavailable, notAllowed, conflicts, copies, leftBehind);
     }
 
     public static SourceTopics of(SourceListing listing) {
         ClusterMetadata answer = listing.answer();
         Set<String> internal = new HashSet<>();
+        Set<String> leftBehind = new HashSet<>();
         for (ClusterMetadata.Topic topic : answer.topics()) {
             String name = topic.name();
             if (name != null && (topic.internal() || Names.isInternal(name))) {
                 internal.add(name);
+                if (!topic.internal() && Names.isLeftBehind(name)) {
+                    leftBehind.add(name);
+                }
             }
         }
         SourceView view = SourceViews.once(answer);
@@ -105,6 +112,6 @@ public record SourceTopics(
                 notAllowed.add(topic);
             }
         }
-        return new SourceTopics(answer.clusterId(), topics, unavailable, notAllowed, Map.of(), Map.of());
+        return new SourceTopics(answer.clusterId(), topics, unavailable, notAllowed, Map.of(), Map.of(), leftBehind);
     }
 }

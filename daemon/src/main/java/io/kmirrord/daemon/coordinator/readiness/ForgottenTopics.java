@@ -6,6 +6,7 @@ import io.kmirrord.daemon.sync.groups.GroupOffsets;
 import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -65,7 +66,7 @@ record ForgottenTopics(Reads reads) {
     private Predicate<String> covered(StateView view) {
         Optional<String> cluster = view.mirror(reads.calls.mirror()).map(RecordValue.Mirror::sourceClusterId);
         List<Predicate<String>> tests = new ArrayList<>();
-        tests.add(name -> name.startsWith("__"));
+        tests.add(name -> Names.isInternal(name) && !Names.isLeftBehind(name));
         for (String mirror : view.mirrors()) {
             view.mirror(mirror)
                     .filter(definition -> cluster.equals(Optional.ofNullable(definition.sourceClusterId())))

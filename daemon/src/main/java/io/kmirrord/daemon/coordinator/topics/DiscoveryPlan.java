@@ -92,13 +92,13 @@ record DiscoveryPlan(
         });
         boolean mirrors = mirrors(facts);
         if (!facts.isOver()) {
+            scope.leftBehind(source).forEach(name -> refused.put(name, StartScope.leftBehind(facts.mirror(), name)));
             for (SourceTopic topic : scope.topics(source)) {
                 if (facts.own().containsKey(topic.name()) || unreadable.contains(topic.name())) {
                     continue;
                 }
                 DestinationAccess.Topic there = destination.get(topic.name());
-                Refusal refusal =
-                        TopicCheck.of(facts.mirror(), topic, facts.elsewhere().get(topic.name()), there);
+                Refusal refusal = TopicCheck.of(facts, topic, there);
                 if (refusal != null) {
                     refused.put(topic.name(), refusal);
                 } else if (there != null) {

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param create those of {@code start} and {@code begun} that the destination lacks
  * @param moved topics that stay stopped, see {@link MovedTopics}
  * @param tooling topics that a pattern matches and that are mirrored only by name
+ * @param leftBehind see {@link StartScope#leftBehind}
  */
 record StartPlan(
         List<SourceTopic> start,
@@ -41,7 +42,8 @@ record StartPlan(
         Map<String, Refusal> refused,
         List<SourceTopic> create,
         Set<String> moved,
-        List<String> tooling) {
+        List<String> tooling,
+        List<String> leftBehind) {
 
     StartPlan {
         start = List.copyOf(start);
@@ -50,6 +52,7 @@ record StartPlan(
         create = List.copyOf(create);
         moved = Set.copyOf(moved);
         tooling = List.copyOf(tooling);
+        leftBehind = List.copyOf(leftBehind);
     }
 
     /** A plan or a rejection; exactly one is not null. */
@@ -85,8 +88,7 @@ record StartPlan(
                 continue;
             }
             DesiredTopic own = facts.own().get(topic.name());
-            Refusal first = TopicCheck.of(
-                    facts.mirror(), topic, facts.elsewhere().get(topic.name()), destination.get(topic.name()));
+            Refusal first = TopicCheck.of(facts, topic, destination.get(topic.name()));
             Refusal refusal = first == null ? unfit.get(topic.name()) : first;
             if (own != null && own.desired().generation() == request.generation()) {
                 begun.add(topic);
@@ -114,7 +116,10 @@ record StartPlan(
         List<SourceTopic> create = new ArrayList<>(start);
         begun.stream().filter(topic -> isDesired(facts, topic)).forEach(create::add);
         create.removeIf(topic -> destination.containsKey(topic.name()));
-        return new Decision(new StartPlan(start, begun, skipped, refused, create, moved, scope.tooling(source)), null);
+        return new Decision(
+                new StartPlan(
+                        start, begun, skipped, refused, create, moved, scope.tooling(source), scope.leftBehind(source)),
+                null);
     }
 
     /** Patterns that match nothing yet, or nothing new, are kept for discovery: see KIP-1279, 10.2. */

@@ -25,6 +25,7 @@ final class StartReport {
     private final Set<String> skipped;
     private final Set<String> moved;
     private final List<String> tooling;
+    private final List<String> leftBehind;
     private final Set<String> created = new TreeSet<>();
     private final Map<String, String> refused = new TreeMap<>();
     private final Map<String, String> dropped = new TreeMap<>();
@@ -34,6 +35,7 @@ final class StartReport {
         generation = request.generation();
         moved = plan.moved();
         tooling = plan.tooling();
+        leftBehind = plan.leftBehind();
         skipped = new TreeSet<>(plan.skipped());
         plan.refused().forEach((topic, refusal) -> refused.put(topic, refusal.text()));
         refused.putAll(failed);
@@ -111,7 +113,11 @@ final class StartReport {
                 + (tooling.isEmpty()
                         ? ""
                         : "; skipped, because they belong to tools of the source cluster: "
-                                + NameList.of(tooling).stored() + " (to mirror them, name them in --topics)");
+                                + NameList.of(tooling).stored() + " (to mirror them, name them in --topics)")
+                + (leftBehind.isEmpty()
+                        ? ""
+                        : "; never mirrored, because they start with '__': "
+                                + NameList.of(leftBehind).stored());
     }
 
     private String droppedConfigs() {

@@ -13,6 +13,7 @@ import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Releases;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The topics that a start request selects, by its own patterns or, if it has none, by the mirror's. The excludes of both take precedence.
@@ -106,6 +108,39 @@ public final class StartScope {
                 .toList();
     }
 
+    /** Returns the source's topics that a pattern matches, and that are never mirrored because they start with two underscores. */
+    List<String> leftBehind(SourceTopics source) {
+        return source.leftBehind().stream()
+                .filter(topic -> includes.matches(topic) && !excludes.matches(topic))
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the report of one of the topics that are {@link #leftBehind}. */
+    static Refusal leftBehind(String mirror, String topic) {
+        return Refusal.topic(
+                        RefusalCode.INTERNAL_TOPIC,
+                        topic,
+                        "is not mirrored, because it starts with '__' and has no known application's prefix")
+                .advising(
+                        "if an application needs it after a failover, have it use another name; otherwise run `mirrorctl config "
+                                + mirror + " --add-exclude " + topic + "`");
+    }
+
+    /** Returns why a topic cannot start yet: daemons and storage bridges of 0.7.0 take it for an internal topic. */
+    static @Nullable Refusal awaitsUpgrade(MirrorFacts facts, String topic) {
+        String onSource =
+                TopicNames.of(facts.definition().config()).source(topic).orElse(topic);
+        return facts.upgraded() || !(Names.hasApplicationPrefix(topic) || Names.hasApplicationPrefix(onSource))
+                ? null
+                : Refusal.topic(
+                                RefusalCode.INTERNAL_TOPIC,
+                                topic,
+                                "is not mirrored yet, because releases before " + Releases.CURRENT
+                                        + " reject names that start with '__'")
+                        .advising("upgrade every daemon and storage bridge of the destination, or exclude it");
+    }
+
     boolean excludes(String topic) {
         return excludes.matches(topic);
     }
@@ -146,7 +181,8 @@ public final class StartScope {
                         Refusal.topic(
                                 RefusalCode.INTERNAL_TOPIC,
                                 name,
-                                "is internal and cannot be mirrored; accepted: names that do not start with '__'"));
+                                "is internal and cannot be mirrored; accepted: names that do not start with '__',"
+                                        + " or that start with " + String.join(", ", Names.APPLICATION_PREFIXES)));
             } else if (excludes.matches(name)) {
                 missing.put(
                         name,

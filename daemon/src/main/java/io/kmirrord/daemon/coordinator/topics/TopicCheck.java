@@ -3,6 +3,7 @@ package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.bridge.wire.TopicIds;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.TieredSupport;
@@ -26,13 +27,16 @@ final class TopicCheck {
     /**
      * Returns why a source topic cannot be mirrored to the destination.
      *
-     * @param elsewhere why another mirror owns the topic; null if none does
      * @param there the destination's topic of that name; null if there is none
      * @return null if the topic can be mirrored
      */
-    static @Nullable Refusal of(
-            String mirror, SourceTopic topic, @Nullable String elsewhere, DestinationAccess.@Nullable Topic there) {
+    static @Nullable Refusal of(MirrorFacts facts, SourceTopic topic, DestinationAccess.@Nullable Topic there) {
         String name = topic.name();
+        Refusal early = StartScope.awaitsUpgrade(facts, name);
+        if (early != null) {
+            return early;
+        }
+        String elsewhere = facts.elsewhere().get(name);
         if (elsewhere != null) {
             return Refusal.about(
                     RefusalCode.IN_ANOTHER_MIRROR,
@@ -46,7 +50,7 @@ final class TopicCheck {
                             "exists on the destination with topic id " + TopicIds.toText(there.id())
                                     + ", but the source topic has id " + TopicIds.toText(topic.id())
                                     + ": they are different topics, and the source topic is not replicated")
-                    .advising(". ", replacement(mirror, name));
+                    .advising(". ", replacement(facts.mirror(), name));
         }
         Refusal wider = there == null ? null : wider(topic, there);
         if (wider != null) {

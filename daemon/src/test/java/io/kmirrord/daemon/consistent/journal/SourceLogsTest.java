@@ -63,7 +63,7 @@ class SourceLogsTest {
         List.of(onSource).forEach(name -> topics.put(name, new SourceTopic(name, ID, true, Map.of(0, led, 1, led))));
         return Coverage.starting(
                 topic.ask(view -> Scope.read(view, "m")).orElseThrow(),
-                new SourceTopics("source", topics, Map.of(), Set.of(), Map.of(), Map.of()));
+                new SourceTopics("source", topics, Map.of(), Set.of(), Map.of(), Map.of(), Set.of()));
     }
 
     private static RecordBatch batch(MemoryRecords records) {

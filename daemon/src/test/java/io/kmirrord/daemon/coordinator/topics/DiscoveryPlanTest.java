@@ -17,6 +17,8 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.Clauses;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.HashMap;
 import java.util.List;
@@ -62,6 +64,34 @@ final class DiscoveryPlanTest {
         source.topic("b", B, 1);
         source.topic("no-b", new UUID(1, 3), 1);
         assertThat(plan().start()).extracting(SourceTopic::name).containsExactly("b");
+    }
+
+    @Test
+    void aTopicWithTwoUnderscoresStartsIfItIsAnApplicationsAndIsNamedIfItIsUnknown() {
+        int id = 10;
+        for (String name : List.of(
+                "__debezium-heartbeat.shop", "__connect-offsets", "__consumer_offsets", "__mirror_state", "__canary")) {
+            source.topic(name, new UUID(1, id++), 1);
+        }
+        assertThat(plan().start())
+                .extracting(SourceTopic::name)
+                .containsExactly("__connect-offsets", "__debezium-heartbeat.shop");
+        assertThat(plan().refused()).containsOnlyKeys("__canary");
+
+        states.mirror("m", "source", List.of(".*"), List.of("__canary"));
+        assertThat(plan().refused()).isEmpty();
+    }
+
+    @Test
+    void anApplicationsTopicWithTwoUnderscoresWaitsForTheUpgrade() {
+        source.topic("__connect-offsets", new UUID(1, 10), 1);
+        source.topic("b", B, 1);
+        topic.put(new RecordKey.Heartbeat(1), new RecordValue.Heartbeat(1, "h", "0.7.0", true, Long.MAX_VALUE / 2, ""));
+
+        assertThat(plan().start()).extracting(SourceTopic::name).containsExactly("b");
+        assertThat(plan().refused().values())
+                .singleElement()
+                .matches(why -> why.text().contains("upgrade"));
     }
 
     @Test

@@ -129,7 +129,8 @@ final class StartPlanTest {
         refused(RefusalCode.INTERNAL_TOPIC, "'__consumer_offsets' is internal", 5, "__consumer_offsets");
         assertThat(decide(5, List.of("z.*")).plan())
                 .as("a pattern may match later")
-                .isEqualTo(new StartPlan(List.of(), List.of(), List.of(), Map.of(), List.of(), Set.of(), List.of()));
+                .isEqualTo(new StartPlan(
+                        List.of(), List.of(), List.of(), Map.of(), List.of(), Set.of(), List.of(), List.of()));
         assertThat(refusal(decide(5, List.of("a"), "a")).text()).contains("excluded by [a]");
         assertThatThrownBy(() -> decide(5, List.of("a("))).hasMessageContaining("pattern 'a('");
     }

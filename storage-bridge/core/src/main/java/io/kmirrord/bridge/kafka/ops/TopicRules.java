@@ -7,6 +7,7 @@ import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.MirrorRef;
 import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.bridge.wire.TopicIds;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.apache.kafka.common.Uuid;
@@ -15,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** Limits the topics that a mirror may touch (hazards.md#unmirrored-topics). Pure. */
 final class TopicRules {
     private static final String INTERNAL_PREFIX = "__";
+
+    /** The prefix is the only protection of internal topics, so this list is fixed, and no setting extends it. */
+    static final List<String> APPLICATION_PREFIXES =
+            List.of("__debezium", "__connect", "__kafka-connect", "__kafka_connect", "__amazon_msk_connect");
 
     private TopicRules() {}
 
@@ -28,7 +33,8 @@ final class TopicRules {
 
     /** Returns whether a topic is internal to Kafka or its tools. */
     static boolean isInternal(String topic) {
-        return topic.startsWith(INTERNAL_PREFIX);
+        return topic.startsWith(INTERNAL_PREFIX)
+                && APPLICATION_PREFIXES.stream().noneMatch(topic::startsWith);
     }
 
     /** Rejects the internal topics of Kafka and its tools. */
@@ -37,7 +43,7 @@ final class TopicRules {
             throw new BridgeException(
                     ErrorCode.INTERNAL_TOPIC,
                     "topic '" + topic + "' is internal; accepted: topics whose name does not start with '"
-                            + INTERNAL_PREFIX + "'");
+                            + INTERNAL_PREFIX + "', or starts with " + String.join(", ", APPLICATION_PREFIXES));
         }
     }
 

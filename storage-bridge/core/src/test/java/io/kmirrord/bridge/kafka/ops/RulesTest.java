@@ -54,6 +54,16 @@ final class RulesTest {
     }
 
     @Test
+    void onlyTheListedPrefixesOfApplicationsOpenATopicWithTwoUnderscores() {
+        AllowedTopics all = AllowedTopics.parse("*,__*");
+        assertThat(List.of("__debezium-heartbeat.shop", "__connect-offsets", "__amazon_msk_connect_offsets_a"))
+                .allMatch(all::allows);
+        assertThat(List.of("__consumer_offsets", "__remote_log_metadata", "__mirror_state", "__con", "__x.__debezium"))
+                .noneMatch(all::allows);
+        assertThat(AllowedTopics.parse("orders").allows("__connect-offsets")).isFalse();
+    }
+
+    @Test
     void topicsAllowedLimitsWhichTopicsMayBeMirrored() {
         AllowedTopics some = OperationSettings.of(Map.of("topics.allowed", "orders, billing.*,*-audit,a*b*c"))
                 .topics();
