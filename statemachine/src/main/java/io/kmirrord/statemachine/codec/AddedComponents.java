@@ -24,6 +24,7 @@ import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.CutOwed;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.DrillEnd;
+import io.kmirrord.statemachine.view.MinInSync;
 import io.kmirrord.statemachine.view.ReadinessSummary;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Rehearsal;
@@ -112,6 +113,7 @@ final class AddedComponents {
             new Added(CutOwed.class, "seen", -1),
             new Added(RecordValue.ConfigSync.class, "origins", ConfigOrigins.NONE),
             new Added(RecordValue.ConfigSync.class, "drift", ConfigDrift.NONE),
+            new Added(ConfigOrigins.class, "minInSync", MinInSync.NONE),
             new Added(ConfigOrigins.Reversal.class, "declared", Map.of()),
             new Added(Skipped.class, "offsets", null),
             new Added(Skipped.class, "clauses", null),

@@ -13,16 +13,23 @@ import org.jspecify.annotations.Nullable;
  * @param destinationOwn configs of the destination topic that the source topic does not set to that value. A reverse mirror reads them from
  *     this record
  * @param reversal null unless the source has mirrored the topic from this cluster
+ * @param minInSync the one config that follows the source only after a move
  */
 public record ConfigOrigins(
         boolean followsDefaults,
         Map<String, String> destinationOwn,
-        @Nullable Reversal reversal) {
+        @Nullable Reversal reversal,
+        MinInSync minInSync) {
     /** The value for records of earlier releases. */
     public static final ConfigOrigins NONE = new ConfigOrigins(false, Map.of(), null);
 
     public ConfigOrigins {
         destinationOwn = Map.copyOf(destinationOwn);
+    }
+
+    /** Creates the origins of a topic whose source's configs have not been compared yet. */
+    public ConfigOrigins(boolean followsDefaults, Map<String, String> destinationOwn, @Nullable Reversal reversal) {
+        this(followsDefaults, destinationOwn, reversal, MinInSync.NONE);
     }
 
     /**
