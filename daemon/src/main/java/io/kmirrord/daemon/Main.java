@@ -43,8 +43,8 @@ public final class Main {
               --release-rpo   On any broker host of a source, release the mirror's RPO limits without
                               the state topic, and exit. The destination is not told.
               --topics        Comma-separated topic names or RE2 patterns; default all.
-              --offset-gap    Offsets to leave unused in each partition; default 0. This command
-                              cannot read the mirror's failover.offset.gap.
+              --offset-gap    Offsets to leave unused in each partition; default 1000000000. This
+                              command cannot read the mirror's failover.offset.gap.
               --yes           Confirm the change. Without it, what would change is only listed.
               -h, --help      Print this help and exit.
               -V, --version   Print the version and the commit, and exit.

@@ -27,6 +27,7 @@ public final class ActivityMeter {
     private @Nullable Sample last;
     private long grewMs = Long.MIN_VALUE;
     private double recordBytes = -1;
+    private double peak = -1;
 
     /** Returns the activity up to this report. */
     public Activity add(PartitionProgress report) {
@@ -44,7 +45,7 @@ public final class ActivityMeter {
         long sinceMs = now.atMs() - Activity.WINDOW_MS;
         if (now.sourceEnd() < 0 || now.localEnd() < 0) {
             window.clear();
-            return new Activity(-1, -1, -1, grewMs >= sinceMs);
+            return new Activity(-1, -1, -1, grewMs >= sinceMs, peak);
         }
         if (last != null && now.sourceEnd() > last.sourceEnd()) {
             grewMs = now.atMs();
@@ -63,11 +64,13 @@ public final class ActivityMeter {
         }
         Sample first = window.getFirst();
         long millis = now.atMs() - first.atMs();
+        double written = perSecond(now.sourceEnd() - first.sourceEnd(), millis);
+        // An end offset that the source does not confirm stands still, whatever producers write.
+        if (millis >= SAMPLE_EVERY_MS && report.confirmation().current()) {
+            peak = Math.max(peak, written);
+        }
         return new Activity(
-                perSecond(now.sourceEnd() - first.sourceEnd(), millis),
-                perSecond(now.localEnd() - first.localEnd(), millis),
-                recordBytes,
-                grewMs >= sinceMs);
+                written, perSecond(now.localEnd() - first.localEnd(), millis), recordBytes, grewMs >= sinceMs, peak);
     }
 
     /** Keeps the last size while nothing is replicated, which is when the lag in bytes matters. */

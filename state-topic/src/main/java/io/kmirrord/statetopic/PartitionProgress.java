@@ -196,7 +196,7 @@ public record PartitionProgress(
                         note,
                         atMs,
                         snapshot,
-                        activity,
+                        activity.after(before.activity),
                         yielding,
                         new Confirmation(
                                 before.confirmation.nodeId(),

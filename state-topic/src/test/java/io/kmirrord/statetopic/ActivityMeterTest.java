@@ -39,6 +39,24 @@ final class ActivityMeterTest {
     }
 
     @Test
+    void thePeakNeedsAMinuteOfConfirmedOffsetsAndOutlastsTheSource() {
+        PartitionProgress.Confirmation current = new PartitionProgress.Confirmation(1, 0, true);
+        for (long atMs = 0; atMs <= 60_000; atMs += 2_000) {
+            assertThat(meter.add(report(1, atMs, atMs, atMs, atMs).withSourceEnd(atMs, current))
+                            .peak())
+                    .isEqualTo(atMs < 60_000 ? -1 : 1_000);
+        }
+        Activity later = meter.add(report(1, 60_000, 60_000, 60_000, 86_400_000));
+        assertThat(later.peak()).isEqualTo(1_000);
+        PartitionProgress restarted = report(2, -1, -1, 0, 86_500_000);
+        assertThat(restarted
+                        .after(report(1, 60_000, 60_000, 0, 86_400_000).with(later))
+                        .activity()
+                        .peak())
+                .isEqualTo(1_000);
+    }
+
+    @Test
     void anEarlierRateLeavesTheWindow() {
         Activity activity = Activity.UNKNOWN;
         long end = 0;

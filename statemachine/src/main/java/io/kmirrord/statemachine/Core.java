@@ -103,7 +103,7 @@ public record Core(
                 && memory.cuts().rewind() == null;
     }
 
-    /** Returns the offset gap that this generation's stop is to leave; 0 for none. */
+    /** Returns the offset gap that this generation's stop is to leave; 0 for none, or {@link OffsetGaps#LOSSLESS}. */
     long offsetGap() {
         return desired.generation() == generation && desired.state() == Desired.STOPPED ? desired.offsetGap() : 0;
     }

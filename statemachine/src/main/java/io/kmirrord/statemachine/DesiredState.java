@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *     partition that is not in it has no such bound
  * @param chosenStarts by partition, the operator's start offset; a partition that is not in it is replicated in full
  * @param rewind of a consistent failover; null for a plain stop, and ignored in every state but STOPPED
- * @param offsetGap offsets that the stop leaves unused; 0 for none
+ * @param offsetGap offsets that the stop leaves unused; 0 for none, or {@link OffsetGaps#LOSSLESS}
  */
 public record DesiredState(
         long generation,

@@ -21,6 +21,12 @@ public record OffsetGaps(List<Range> source, long own) {
     /** A gap must fit into one segment, whose index has 31 bits for an offset. */
     public static final long MAX = 2_000_000_000;
 
+    /** The size that a failover uses if the topic's rate is unknown. */
+    public static final long UNKNOWN_RATE = 1_000_000_000;
+
+    /** The size in the desired state of a planned move. It loses no record, so it needs no gap, and omits the mark (decision 0015). */
+    public static final long LOSSLESS = -1;
+
     /** A state must stay small. */
     private static final int KEPT = 4;
 

@@ -41,7 +41,7 @@ record StoppingCells(PartitionState.Stopping state, Now now) implements LedCells
         if (affected && !Objects.equals(target, state.core().target())) {
             return Entry.stopping(taken, now, "the target of the stop changed");
         }
-        if (fenced && taken.core().offsetGap() > state.core().offsetGap()) {
+        if (fenced && taken.core().offsetGap() > Math.max(0, state.core().offsetGap())) {
             return Entry.stopping(taken, now, "the offset gap was raised");
         }
         return state.step() == StoppingStep.AWAITING_OPEN && taken.core().mayOpen()

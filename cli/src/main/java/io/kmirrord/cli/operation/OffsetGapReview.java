@@ -8,11 +8,12 @@ import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Touch;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
+import io.kmirrord.statemachine.settings.StreamsTopics;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,10 @@ import java.util.function.Predicate;
  *
  * @param requested by topic; only topics with a gap
  * @param earlier selected topics that another command has opened without a gap, although this one would leave one
+ * @param chosen whether the operator chose the size. A derived one is only an estimate, so any gap that is large enough will do
  */
-record OffsetGapReview(Map<String, Long> requested, List<String> earlier, List<PartitionEvidence> partitions) {
+record OffsetGapReview(
+        Map<String, Long> requested, List<String> earlier, boolean chosen, List<PartitionEvidence> partitions) {
     /** Key among the details. */
     private static final String KEY = "offset gap";
 
@@ -47,6 +50,7 @@ record OffsetGapReview(Map<String, Long> requested, List<String> earlier, List<P
             List<PartitionEvidence> partitions) {
         Map<String, Long> requested = new HashMap<>();
         List<String> earlier = new ArrayList<>();
+        Optional<Long> chosen = gap.chosen(before);
         for (DesiredTopic topic : before.topics().values()) {
             String name = topic.topic();
             if (!selected.test(name)) {
@@ -57,15 +61,17 @@ record OffsetGapReview(Map<String, Long> requested, List<String> earlier, List<P
                     drilled || own.contains(name) || !OffsetGapPlan.isOpen(before, topic) ? gap.of(before, topic) : 0;
             if (size > 0) {
                 requested.put(name, size);
-            } else if (topic.desired().offsetGap() == 0 && gap.ofNewStop(before) > 0) {
+            } else if (topic.desired().offsetGap() == 0 && chosen.orElse(0L) > 0) {
                 if (drilled) {
-                    requested.put(name, gap.ofNewStop(before));
+                    requested.put(name, chosen.orElseThrow());
                 } else {
                     earlier.add(name);
                 }
+            } else if (drilled && chosen.isEmpty() && !StreamsTopics.isInternal(name)) {
+                earlier.add(name);
             }
         }
-        return new OffsetGapReview(requested, earlier, partitions);
+        return new OffsetGapReview(requested, earlier, chosen.isPresent(), partitions);
     }
 
     private List<String> notes(String text, List<String> names) {
@@ -79,15 +85,25 @@ record OffsetGapReview(Map<String, Long> requested, List<String> earlier, List<P
         return notes;
     }
 
-    private Map<String, String> details() {
-        return requested.isEmpty() ? Map.of() : Map.of(KEY, Long.toString(Collections.max(requested.values())));
+    private static Map<String, String> details(long size) {
+        return size > 0 ? Map.of(KEY, Long.toString(size)) : Map.of();
+    }
+
+    private long largestRequested() {
+        return requested.values().stream().mapToLong(Long::longValue).max().orElse(0);
+    }
+
+    private static long actual(PartitionEvidence partition) {
+        Recorded stop = partition.recorded();
+        return stop == null ? 0 : stop.memory().offsetGaps().own();
     }
 
     /** Completes the report of a command that has not waited for the stop. */
     ChangeReport before(ChangeReport report) {
         List<String> lagging = names(one ->
                 one.local().end() >= 0 && one.source().offset() - one.local().end() > size(one));
-        return report.with(notes("warning: the offset gap is smaller than the lag of ", lagging), details());
+        return report.with(
+                notes("warning: the offset gap is smaller than the lag of ", lagging), details(largestRequested()));
     }
 
     /** Fails the open partitions that can reuse the source's offsets. A state log is only named, because it is meant to have no gap. */
@@ -104,8 +120,25 @@ record OffsetGapReview(Map<String, Long> requested, List<String> earlier, List<P
                 .toList();
         List<String> unmarked =
                 names(one -> one.recorded() != null && one.recorded().isUnmarked());
-        return report.withPartitions(results)
-                .with(notes("no offset gap in the state logs, which stop without the mark: ", unmarked), details());
+        long largest = chosen
+                ? largestRequested()
+                : partitions.stream()
+                        .filter(one -> size(one) > 0)
+                        .mapToLong(OffsetGapReview::actual)
+                        .max()
+                        .orElse(0);
+        List<String> notes = notes("no offset gap in the state logs, which stop without the mark: ", unmarked);
+        // Named where the result would otherwise suggest a gap, or where offsets are known to be reused.
+        List<String> without = names(one -> !chosen
+                && one.recorded() != null
+                && one.recorded().state() == StateName.STOPPED
+                && !one.recorded().isUnmarked()
+                && actual(one) == 0
+                && (largest > 0 || one.source().offset() > one.recorded().openedAt()));
+        if (!without.isEmpty()) {
+            notes.add("warning: opened without an offset gap: " + Texts.some(without));
+        }
+        return report.withPartitions(results).with(notes, details(largest));
     }
 
     private Optional<String> problem(PartitionEvidence partition) {
@@ -113,8 +146,11 @@ record OffsetGapReview(Map<String, Long> requested, List<String> earlier, List<P
         if (size(partition) <= 0 || stop == null || stop.isUnmarked()) {
             return Optional.empty();
         }
-        long actual = stop.memory().offsetGaps().own();
-        if (actual < size(partition)) {
+        long actual = actual(partition);
+        if (!chosen && actual == 0) {
+            return Optional.empty();
+        }
+        if (chosen && actual < size(partition)) {
             return Optional.of(
                     "writable with an offset gap of " + actual + " instead of " + size(partition) + ", because "
                             + (stop.memory().touch() == Touch.UNTOUCHED

@@ -9,6 +9,7 @@ import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.FirstReplication;
+import io.kmirrord.cli.plan.GapSizes;
 import io.kmirrord.cli.plan.Goal;
 import io.kmirrord.cli.plan.MissingTopics;
 import io.kmirrord.cli.plan.OffsetGapPlan;
@@ -72,9 +73,15 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
                 new OffsetGapPlan(Optional.of(0L)));
     }
 
-    /** Returns a copy for a stop that can have an offset gap. */
-    public Opening with(OffsetGapPlan requested) {
-        return new Opening(check, before, heartbeats, requested);
+    /** Returns a copy for a stop that can have an offset gap. Deriving its size can take some seconds, but cannot fail. */
+    public Opening with(OffsetGapPlan requested, DesiredStateVerb verb) {
+        OffsetGapPlan sized = requested.chosen(before).isPresent()
+                ? requested
+                : requested.with(new GapSizes(
+                        check.destination().progressAtHand(check.mirror(), check.selected()),
+                        check.call().clock().millis(),
+                        verb == DesiredStateVerb.STOP));
+        return new Opening(check, before, heartbeats, sized);
     }
 
     private Heartbeats judged() {

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,28 +64,33 @@ public record ConsistentPlan(
         return new ConsistentPlan(mirror, patterns, excludes, confirmedLoss, other);
     }
 
-    /** Returns the offset gap, 0 for none. The coordinator completes an unfinished failover before it starts another. */
-    private long pendingGap(StateView view) {
+    /** The coordinator completes an unfinished failover before it starts another, and that keeps its gaps unless the flag is given. */
+    private DaemonRequest.CoordinatorRequest messageWithGap(StateView view, long expiresMs) {
         MirrorSnapshot facts = MirrorSnapshot.of(view, mirror);
-        List<DesiredTopic> started = selected(facts).stream()
-                .filter(topic -> isUnfinished(facts, topic))
-                .toList();
-        return gap.pending(
-                facts,
-                started.isEmpty()
-                        ? selected(facts).stream()
-                                .filter(topic -> topic.state() != Desired.STOPPED)
-                                .toList()
-                        : started);
+        List<DesiredTopic> topics = selected(facts);
+        if (topics.stream().anyMatch(topic -> isUnfinished(facts, topic))) {
+            return gap.flag().map(size -> scoped(expiresMs, size, Map.of())).orElseGet(() -> message(false, expiresMs));
+        }
+        OffsetGapPlan rewound = gap.afterRewind(confirmedLoss);
+        Map<String, Long> sizes = topics.stream()
+                .filter(topic -> topic.state() != Desired.STOPPED)
+                .collect(Collectors.toMap(DesiredTopic::topic, topic -> rewound.of(facts, topic)));
+        long largest = sizes.values().stream().mapToLong(Long::longValue).max().orElse(0);
+        return largest == 0
+                ? message(false, expiresMs)
+                : scoped(
+                        expiresMs,
+                        largest,
+                        sizes.entrySet().stream()
+                                .filter(size -> size.getValue() < largest)
+                                .sorted(Map.Entry.comparingByValue())
+                                .limit(ScopedFailover.MOST_SMALLER_GAPS)
+                                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     }
 
-    private DaemonRequest.CoordinatorRequest messageWithGap(StateView view, long expiresMs) {
-        long size = pendingGap(view);
-        boolean hadGap = selected(MirrorSnapshot.of(view, mirror)).stream()
-                .anyMatch(topic -> topic.desired().offsetGap() > 0);
-        return size > 0 || hadGap
-                ? new ScopedFailover(patterns.texts(), excludes.texts(), confirmedLoss, false, expiresMs, size)
-                : message(false, expiresMs);
+    private DaemonRequest.CoordinatorRequest scoped(long expiresMs, long offsetGap, Map<String, Long> smallerGaps) {
+        return new ScopedFailover(
+                patterns.texts(), excludes.texts(), confirmedLoss, false, expiresMs, offsetGap, smallerGaps);
     }
 
     /** Returns the request, in its plain form unless an option needs the scoped one. */

@@ -5,6 +5,7 @@ import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.StateName;
@@ -131,10 +132,14 @@ public record DesiredStatePlan(
         return (failsOver ? "fail over" : verb.toString()) + " " + topic.topic() + ", desired state " + topic.state();
     }
 
-    /** A promotion or switchover loses no record, so it needs no gap. */
+    /** A promotion or switchover loses no record, so it needs neither a gap nor the mark. */
     private long offsetGap(MirrorSnapshot facts, StateView.DesiredTopic topic) {
-        boolean mayLose = verb.stops() && verb != DesiredStateVerb.PROMOTE && verb != DesiredStateVerb.SWITCHOVER;
-        return mayLose ? gap.of(facts, topic) : topic.desired().offsetGap();
+        return switch (verb) {
+            case STOP, FAILOVER, DRILL -> gap.of(facts, topic);
+            case PROMOTE, SWITCHOVER ->
+                topic.state() == Desired.STOPPED ? topic.desired().offsetGap() : OffsetGaps.LOSSLESS;
+            case PAUSE, RESUME, RECOVER -> topic.desired().offsetGap();
+        };
     }
 
     private boolean changesGap(MirrorSnapshot facts, StateView.DesiredTopic topic) {

@@ -9,16 +9,29 @@ import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 
 /**
  * Chooses the offset gap of a stop or failover. Pure.
  *
  * @param flag the value of {@code --offset-gap}
+ * @param sizes apply without the flag and the setting
+ * @param confirmedLoss the offsets that a rewind to an old recovery point may truncate; 0 for none
  */
-public record OffsetGapPlan(Optional<Long> flag) {
+public record OffsetGapPlan(Optional<Long> flag, GapSizes sizes, long confirmedLoss) {
     public static final OffsetGapPlan BY_SETTING = new OffsetGapPlan(Optional.empty());
+
+    public OffsetGapPlan(Optional<Long> flag) {
+        this(flag, GapSizes.WITHOUT_REPORTS, 0);
+    }
+
+    public OffsetGapPlan with(GapSizes derived) {
+        return new OffsetGapPlan(flag, derived, confirmedLoss);
+    }
+
+    OffsetGapPlan afterRewind(long offsets) {
+        return new OffsetGapPlan(flag, sizes, Math.max(0, offsets));
+    }
 
     /** Parses the flag, or throws BAD_OFFSET_GAP. */
     public static OffsetGapPlan parse(Optional<String> flag) {
@@ -33,24 +46,17 @@ public record OffsetGapPlan(Optional<Long> flag) {
         }
     }
 
-    /** Returns a topic's gap, 0 for none. A repeated command keeps the gap of the first. */
+    /** Returns a topic's gap, as in its desired state. A repeated command keeps the gap of the first. */
     public long of(MirrorSnapshot facts, DesiredTopic topic) {
-        return topic.state() == Desired.STOPPED ? flag.orElse(topic.desired().offsetGap()) : ofNewStop(facts);
+        return topic.state() == Desired.STOPPED
+                ? flag.orElse(topic.desired().offsetGap())
+                : chosen(facts).orElseGet(() -> sizes.of(facts, topic, confirmedLoss));
     }
 
-    /** Returns the flag, or else the setting. No other setting needs to be valid. */
-    public long ofNewStop(MirrorSnapshot facts) {
+    /** Returns the flag, or else the setting; empty if the size is derived. No other setting needs to be valid. */
+    public Optional<Long> chosen(MirrorSnapshot facts) {
         String setting = facts.definition().config().getOrDefault(OffsetGaps.SETTING, "");
-        return flag.orElseGet(() -> setting.isBlank() ? 0 : size(OffsetGaps.SETTING, setting));
-    }
-
-    /** Returns the largest gap among the topics that are not open yet. */
-    public long pending(MirrorSnapshot facts, List<DesiredTopic> topics) {
-        return topics.stream()
-                .filter(topic -> !isOpen(facts, topic))
-                .mapToLong(topic -> of(facts, topic))
-                .max()
-                .orElse(0);
+        return flag.or(() -> setting.isBlank() ? Optional.empty() : Optional.of(size(OffsetGaps.SETTING, setting)));
     }
 
     /** Returns whether every known partition of a topic has finished its stop. */

@@ -23,7 +23,7 @@ public record StateChange(
             Parameter.of(
                     Field.OFFSET_GAP,
                     "OFFSETS",
-                    "Leave this many offsets unused in each partition, so that applications with offsets stored outside Kafka skip no new record: 1000 to 2000000000, or 0 for none. Default: the mirror's failover.offset.gap."),
+                    "Leave this many offsets unused in each partition, so that applications with offsets stored outside Kafka skip no new record: 1000 to 2000000000, or 0 for none. Default: the mirror's failover.offset.gap, or else derived from each topic's rate."),
             Parameter.YES);
 
     private static Syntax<StateChange> syntax(DesiredStateVerb verb) {

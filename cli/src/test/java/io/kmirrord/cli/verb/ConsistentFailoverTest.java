@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.FakeCluster.Run;
-import io.kmirrord.cli.fake.Leaders;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.fake.Surveys;
 import io.kmirrord.cli.io.CliError;
@@ -78,7 +77,13 @@ final class ConsistentFailoverTest {
         cluster.state.seed(new StateRecord(
                 new RecordKey.Mirror("west", 2, "op-0"),
                 new RecordValue.Mirror(
-                        Map.of("source.bootstrap.servers", "source:9092", MirrorSettings.CONSISTENT, "true"),
+                        Map.of(
+                                "source.bootstrap.servers",
+                                "source:9092",
+                                MirrorSettings.CONSISTENT,
+                                "true",
+                                "failover.offset.gap",
+                                "0"),
                         List.of("orders", "users"),
                         List.of(),
                         null,
@@ -140,32 +145,6 @@ final class ConsistentFailoverTest {
     private Run failover(String... more) {
         return cluster.run(Stream.concat(Stream.of("failover", "west", "--consistent"), Stream.of(more))
                 .toArray(String[]::new));
-    }
-
-    @Test
-    void thePlanAndThePromptNameATopicThatWouldLoseItsOffsetGap() {
-        String warning = "can skip new records in users.";
-        respond(FOUND, List.of());
-        Leaders.confirm(cluster);
-        cluster.configs.put("users", Map.of("cleanup.policy", "compact"));
-        cluster.type("no");
-        assertThat(failover().err()).contains("Type the mirror's name").doesNotContain(warning);
-        assertThat(failover("--offset-gap", "5000").err())
-                .containsSubsequence(warning, "unmarked.state.logs=false", "Type the mirror's name");
-        assertThat(cluster.run("config", "west", "--set", "failover.offset.gap=5000")
-                        .exitCode())
-                .isZero();
-        assertThat(cluster.run("plan", "failover", "west", "--consistent").out())
-                .contains(warning, "unmarked.topics", "unmarked.state.logs=false");
-        assertThat(failover().err()).contains(warning);
-        assertThat(failover("--topics", "orders").err())
-                .contains("Type the mirror's name")
-                .doesNotContain(warning);
-        assertThat(cluster.run("config", "west", "--set", "unmarked.topics=users")
-                        .exitCode())
-                .isZero();
-        assertThat(failover().err()).contains("Type the mirror's name").doesNotContain(warning);
-        assertThat(written(cluster, ConsistentFailover.class)).allMatch(ConsistentFailover::preview);
     }
 
     @Test

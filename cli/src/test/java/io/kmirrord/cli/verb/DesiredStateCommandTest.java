@@ -14,6 +14,7 @@ import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -24,6 +25,7 @@ import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.testkit.junit.Golden;
 import io.kmirrord.testkit.mirror.StateValues;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,7 +46,16 @@ final class DesiredStateCommandTest {
         assertThat(cluster.state.written().get(1))
                 .isEqualTo(new StateRecord(
                         new RecordKey.MirrorTopic("west", "orders", Samples.GENERATION, 1, "op-1"),
-                        StateValues.topic(Samples.id("orders"), Desired.STOPPED, false, false, FakeCluster.NOW_MS)));
+                        new RecordValue.MirrorTopic(
+                                Samples.id("orders"),
+                                Desired.STOPPED,
+                                false,
+                                false,
+                                Map.of(),
+                                Map.of(),
+                                FakeCluster.NOW_MS,
+                                null,
+                                OffsetGaps.UNKNOWN_RATE)));
         assertThat(written(cluster, RecordValue.Operation.class).get(0).topics())
                 .containsExactly("orders", "users");
         assertThat(written(cluster, RecordValue.Outcome.class)).singleElement().matches(RecordValue.Outcome::done);

@@ -23,6 +23,7 @@ import io.kmirrord.statemachine.Touch;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statetopic.Activity;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
@@ -120,6 +121,47 @@ final class OffsetGapTest {
                 .contains("had reached 9000", "Lost: at least 8900 records");
     }
 
+    private void unsetWithRate(double peak) {
+        assertThat(cluster.run("config", "west", "--unset", OffsetGaps.SETTING).exitCode())
+                .isZero();
+        PartitionProgress report =
+                Samples.progress("west", "users", 0, LMO + 10, LMO).inSnapshot(new Activity(0, 0, 9, false, peak));
+        cluster.progress.put(report.partition(), report);
+    }
+
+    @Test
+    void withoutTheSettingTheSizeFollowsTheRate() {
+        unsetWithRate(5_000);
+        stopsWith(LMO + 7_000_000, 7_000_000);
+        assertThat(run(ExitCode.OK, "failover", "--yes")).contains("offset gap: 7000000");
+        assertThat(requested()).isEqualTo(7_000_000);
+    }
+
+    @Test
+    void anExplicitZeroLeavesNoGap() {
+        assertThat(cluster.run("config", "west", "--set", OffsetGaps.SETTING + "=0")
+                        .exitCode())
+                .isZero();
+        stopsWith(LMO, 0);
+        assertThat(run(ExitCode.OK, "failover", "--yes")).doesNotContain("offset gap");
+        assertThat(requested()).isZero();
+    }
+
+    @Test
+    void aPartitionThatOpenedWithoutTheDerivedGapIsNamed() {
+        unsetWithRate(1);
+        stopsWith(LMO, 0);
+        assertThat(run(ExitCode.OK, "failover", "--yes")).contains("opened without an offset gap: users-0");
+    }
+
+    @Test
+    void aStopBesideAWorkingSourceLeavesNoGap() {
+        unsetWithRate(1);
+        stopsWith(LMO, 0);
+        assertThat(run(ExitCode.OK, "stop", "--yes")).doesNotContain("offset gap");
+        assertThat(requested()).isZero();
+    }
+
     @Test
     void aStateLogIsNamed() {
         stopsWith(LMO - 1, 0);
@@ -127,7 +169,7 @@ final class OffsetGapTest {
     }
 
     @Test
-    void aPlannedMoveLeavesNoGap() {
+    void aPlannedMoveLeavesNoGapAndNoMark() {
         for (DesiredStateVerb verb : List.of(DesiredStateVerb.PROMOTE, DesiredStateVerb.SWITCHOVER)) {
             Plan plan = new DesiredStatePlan(verb, "west", TopicPatterns.parse(List.of()))
                     .decide(
@@ -137,7 +179,7 @@ final class OffsetGapTest {
                             .flatMap(record -> record.value() instanceof RecordValue.MirrorTopic topic
                                     ? Stream.of(topic.offsetGap())
                                     : Stream.empty()))
-                    .containsExactly(0L, 0L);
+                    .containsExactly(OffsetGaps.LOSSLESS, OffsetGaps.LOSSLESS);
         }
     }
 

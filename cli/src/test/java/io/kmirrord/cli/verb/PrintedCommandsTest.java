@@ -100,10 +100,10 @@ final class PrintedCommandsTest extends FailedOverClusters {
     @Test
     void aPromptNamesTheCluster() {
         Scene scene = new Scene(false);
-        scene.east.configs.put("orders", Map.of("cleanup.policy", "compact"));
+        scene.run("failover west --drill --yes");
         scene.east.type("no");
-        assertThat(scene.run("failover west --offset-gap 5000").err())
-                .containsSubsequence("`mirrorctl --cluster east config west --set", "Type the mirror's name");
+        assertThat(scene.run("failover west").err())
+                .containsSubsequence("`mirrorctl --cluster east end-drill west", "Type the mirror's name");
     }
 
     @Test

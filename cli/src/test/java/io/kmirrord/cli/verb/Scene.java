@@ -264,7 +264,7 @@ final class Scene {
             outcome = new Outcome(false, obstacles.get(0).text(), 1, NOW_MS, Map.of("code", "SOURCE_UNREACHABLE"));
         } else if (value instanceof DaemonRequest.SwitchoverCheck check) {
             outcome = compared(check.fenced() ? lateObstacles : obstacles);
-        } else if (value instanceof DaemonRequest.ConsistentFailover request) {
+        } else if (consistent(value) instanceof DaemonRequest.ScopedFailover request) {
             outcome = done(
                     "found",
                     new RecoveryPoint(NOW_MS - 91_500, 1_200, 7, 2, 340, 3, List.of("bank-1"), 4, List.of()).details());
@@ -333,5 +333,10 @@ final class Scene {
                         partition,
                         Samples.recorded(state, key.generation(), 20, null, 0, -1)))
                 .toList();
+    }
+
+    /** Returns a request for a consistent failover in its scoped form, and any other value as it is. */
+    static @Nullable RecordValue consistent(@Nullable RecordValue value) {
+        return value instanceof DaemonRequest.ConsistentFailover plain ? plain.scoped() : value;
     }
 }

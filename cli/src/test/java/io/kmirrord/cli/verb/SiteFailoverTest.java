@@ -151,7 +151,7 @@ final class SiteFailoverTest {
     private void coordinate(RecordValue.Outcome outcome, StateRecord... written) {
         mirror("c", "west", "W", true);
         cluster.state.also(record -> record.key() instanceof RecordKey.Request key
-                        && record.value() instanceof DaemonRequest.ConsistentFailover request
+                        && Scene.consistent(record.value()) instanceof DaemonRequest.ScopedFailover request
                 ? Stream.concat(
                                 Stream.of(written).filter(one -> !request.preview()),
                                 Stream.of(new StateRecord(new RecordKey.RequestOutcome("c", key.requestId()), outcome)))
@@ -220,11 +220,12 @@ final class SiteFailoverTest {
                     || !key.mirror().equals("c")) {
                 return List.of();
             }
-            boolean scoped = record.value() instanceof DaemonRequest.ScopedFailover;
+            boolean scoped = record.value() instanceof DaemonRequest.ScopedFailover given
+                    && !given.excludes().isEmpty();
             StateRecord outcome = new StateRecord(
                     new RecordKey.RequestOutcome("c", key.requestId()),
                     new RecordValue.Outcome(scoped, "said", 1, FakeCluster.NOW_MS, scoped ? point.details() : blocked));
-            return record.value() instanceof DaemonRequest.ScopedFailover request && !request.preview()
+            return scoped && record.value() instanceof DaemonRequest.ScopedFailover request && !request.preview()
                     ? List.of(
                             new StateRecord(
                                     new RecordKey.MirrorTopic("c", "tc", Samples.GENERATION, 1, "coordinator"),

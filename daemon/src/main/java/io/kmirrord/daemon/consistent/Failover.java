@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -69,11 +70,11 @@ record Failover(MirrorState state, GroupReset groups, Decision decision) {
      * @throws NoAnswerException if the destination fails; the step can be repeated
      */
     Progress advance(Scope scope) {
-        return advance(scope, ScopedFailover.SAME_GAP);
+        return advance(scope, _ -> ScopedFailover.SAME_GAP);
     }
 
-    /** Takes the next step for a request, which can set the offset gap. The desired states keep it for a successor. */
-    Progress advance(Scope scope, long requestedGap) {
+    /** Takes the next step for a request, which can set each topic's offset gap. The desired states keep them for a successor. */
+    Progress advance(Scope scope, ToLongFunction<String> requestedGaps) {
         List<DesiredTopic> unstopped = new ArrayList<>();
         List<DesiredTopic> following = new ArrayList<>();
         List<String> lost = new ArrayList<>();
@@ -89,12 +90,15 @@ record Failover(MirrorState state, GroupReset groups, Decision decision) {
                 lost.add(name);
             }
         });
-        long gap = requestedGap != ScopedFailover.SAME_GAP
-                ? requestedGap
-                : following.stream()
-                        .mapToLong(topic -> topic.desired().offsetGap())
-                        .max()
-                        .orElse(0);
+        long largest = following.stream()
+                .mapToLong(topic -> topic.desired().offsetGap())
+                .max()
+                .orElse(0);
+        ToLongFunction<DesiredTopic> gap = topic -> {
+            long requested = requestedGaps.applyAsLong(topic.topic());
+            long kept = topic.state() == Desired.STOPPED ? topic.desired().offsetGap() : largest;
+            return requested == ScopedFailover.SAME_GAP ? kept : requested;
+        };
         if (!unstopped.isEmpty()) {
             if (following.isEmpty() && state.nowMs() > decision.expiresMs()) {
                 return new Expired();
@@ -107,7 +111,7 @@ record Failover(MirrorState state, GroupReset groups, Decision decision) {
         if (waiting.isEmpty()) {
             return lost.isEmpty() ? new Done() : new Abandoned(lost);
         }
-        if (waiting.stream().anyMatch(topic -> topic.desired().offsetGap() != gap)) {
+        if (waiting.stream().anyMatch(topic -> topic.desired().offsetGap() != gap.applyAsLong(topic))) {
             state.write(records(waiting, gap, rewind -> rewind));
             return new Waiting("the offset gap is being changed");
         }
@@ -159,7 +163,7 @@ record Failover(MirrorState state, GroupReset groups, Decision decision) {
     /** Returns a topic whose desired state would exceed the size of a record, which must be known before any topic stops. */
     Optional<String> oversized(List<DesiredTopic> topics) {
         return topics.stream()
-                .filter(topic -> RecordSize.of(records(List.of(topic), OffsetGaps.MAX, rewind -> rewind)
+                .filter(topic -> RecordSize.of(records(List.of(topic), _ -> OffsetGaps.MAX, rewind -> rewind)
                                 .get(0))
                         > RecordSize.MAX_BYTES)
                 .map(DesiredTopic::topic)
@@ -167,7 +171,7 @@ record Failover(MirrorState state, GroupReset groups, Decision decision) {
     }
 
     private List<StateRecord> records(
-            List<DesiredTopic> topics, long offsetGap, Function<Rewind, @Nullable Rewind> stored) {
+            List<DesiredTopic> topics, ToLongFunction<DesiredTopic> gap, Function<Rewind, @Nullable Rewind> stored) {
         String operation = UUID.randomUUID().toString();
         List<StateRecord> records = new ArrayList<>();
         for (DesiredTopic topic : topics) {
@@ -184,7 +188,7 @@ record Failover(MirrorState state, GroupReset groups, Decision decision) {
                             before.chosenStarts(),
                             topic.state() == Desired.STOPPED ? topic.atMs() : state.nowMs(),
                             stored.apply(rewind(topic)),
-                            offsetGap)));
+                            gap.applyAsLong(topic))));
         }
         return records;
     }

@@ -109,7 +109,7 @@ final class FailoverRequest {
         // Planning takes time, in which a plain failover may have stopped the topics.
         Scope current = failover == null ? supervisor.scope().orElse(scope) : scope;
         failover = present;
-        switch (present.advance(current, request.offsetGap())) {
+        switch (present.advance(current, request::gapOf)) {
             case Failover.Waiting(String reason) -> {
                 return Optional.of(reason);
             }

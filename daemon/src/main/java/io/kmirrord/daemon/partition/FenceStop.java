@@ -10,9 +10,12 @@ import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Event;
 import io.kmirrord.statemachine.FencePhase;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.decision.EpochBlocks;
+import io.kmirrord.statemachine.settings.StreamsTopics;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionException;
 
 /**
@@ -34,10 +37,10 @@ public final class FenceStop {
      * because the epoch is raised in between.
      *
      * @param fence of the partition's topic, in which the partition is not STOPPED
-     * @param offsetGap offsets to leave unused; 0 for none
+     * @param offsetGap offsets to leave unused, 0 for none; empty for the default
      * @return the reason why the partition is still fenced; empty if it is open
      */
-    public Optional<String> advance(MirrorPartition partition, Fence fence, long offsetGap) {
+    public Optional<String> advance(MirrorPartition partition, Fence fence, OptionalLong offsetGap) {
         try {
             return steps(partition, fence, offsetGap);
         } catch (CompletionException e) {
@@ -45,7 +48,7 @@ public final class FenceStop {
         }
     }
 
-    private Optional<String> steps(MirrorPartition partition, Fence fence, long offsetGap) {
+    private Optional<String> steps(MirrorPartition partition, Fence fence, OptionalLong offsetGap) {
         Response.PartitionDescription log =
                 local.describeLight(partition.bridgeId()).join();
         if (fence.phaseOf(partition.id().partition()) == Phase.PREPARING
@@ -70,7 +73,8 @@ public final class FenceStop {
         }
         local.abortOpen(partition, new Effect.AbortOpen(id)).join();
         // Never omitted: the settings and the daemons' versions are in the state topic.
-        (offsetGap > 0 ? local.putGap(partition, id, offsetGap) : local.putMark(partition, id)).join();
+        long gap = offsetGap.orElse(StreamsTopics.isInternal(partition.topic()) ? 0 : OffsetGaps.UNKNOWN_RATE);
+        (gap > 0 ? local.putGap(partition, id, gap) : local.putMark(partition, id)).join();
         controller
                 .openPartition(partition, new Effect.OpenPartition(id, stopEpoch))
                 .join();

@@ -47,15 +47,19 @@ final class MarkEffects {
 
     CompletableFuture<Event> put(MirrorPartition partition, Effect.PutMark effect) {
         // Only a first partition can be that of a state log.
-        return effect.lmo() > 0 && policy.selects(partition, partition.id().partition() == 0)
+        return effect.lmo() > 0 && omits(partition, effect, partition.id().partition() == 0)
                 ? put(partition, effect, System.nanoTime() + patience.toNanos())
                 : write(partition, effect);
+    }
+
+    private boolean omits(MirrorPartition partition, Effect.PutMark effect, boolean stateLog) {
+        return effect.gap() == OffsetGaps.LOSSLESS || policy.selects(partition, stateLog);
     }
 
     private CompletableFuture<Event> put(MirrorPartition partition, Effect.PutMark effect, long deadlineNs) {
         boolean last = System.nanoTime() - deadlineNs >= 0;
         return describe(partition, effect.id(), effect.lmo())
-                .thenCompose(log -> decide(partition, effect.lmo(), log))
+                .thenCompose(log -> decide(partition, effect, log))
                 .exceptionally(problem -> failed(partition, Problems.unwrap(problem), last))
                 .thenCompose(decision -> switch (decision) {
                     case WRITE -> write(partition, effect);
@@ -93,8 +97,10 @@ final class MarkEffects {
                 .filter(put -> put.gap() >= OffsetGaps.MIN);
     }
 
-    private CompletableFuture<Decision> decide(MirrorPartition partition, long lmo, Response.StopFacts log) {
-        if (!policy.selects(partition, log.stateLog()) || log.logEndOffset() != lmo || log.logStartOffset() >= lmo) {
+    private CompletableFuture<Decision> decide(
+            MirrorPartition partition, Effect.PutMark effect, Response.StopFacts log) {
+        long lmo = effect.lmo();
+        if (!omits(partition, effect, log.stateLog()) || log.logEndOffset() != lmo || log.logStartOffset() >= lmo) {
             return CompletableFuture.completedFuture(Decision.WRITE);
         }
         if (!log.replicated()) {
@@ -114,7 +120,7 @@ final class MarkEffects {
         }
         String cause = "the storage bridge cannot describe the log";
         String text =
-                "{}: the stop writes the mark even to a state log, because {} ({}); see docs/applications/applications.md";
+                "{}: the stop writes the mark instead of omitting it, because {} ({}); see docs/applications/applications.md";
         if (causes.shouldWarn(cause, System.nanoTime())) {
             LOG.warn(text, partition, cause, Problems.text(problem));
         } else {

@@ -131,8 +131,8 @@ public final class LocalFailover {
         if (!arguments.confirmed()
                 && arguments.offsetGap().isEmpty()
                 && !before.led().isEmpty()) {
-            out.accept("No offset gap: this command cannot read " + OffsetGaps.SETTING
-                    + ". If the mirror sets it, pass --offset-gap.");
+            out.accept("Offset gap: " + OffsetGaps.UNKNOWN_RATE + ", because this command cannot read "
+                    + OffsetGaps.SETTING + ". If the mirror sets it, pass --offset-gap.");
         }
         if (!arguments.confirmed()) {
             return report(node, before, partition -> "not opened without --yes; opening cannot be undone");
@@ -154,11 +154,7 @@ public final class LocalFailover {
                         .forEach((partition, fence) -> round.put(
                                 partition,
                                 CompletableFuture.supplyAsync(
-                                        () -> stop.advance(
-                                                partition,
-                                                fence,
-                                                arguments.offsetGap().orElse(0)),
-                                        pool)));
+                                        () -> stop.advance(partition, fence, arguments.offsetGap()), pool)));
                 boolean firstAttempts = !reasons.keySet().containsAll(round.keySet());
                 round.forEach(
                         (partition, step) -> reasons.put(partition, step.join().orElse("")));

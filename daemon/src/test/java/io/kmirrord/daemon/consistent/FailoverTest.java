@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
@@ -116,6 +117,10 @@ class FailoverTest {
     }
 
     private Failover.Progress step(long offsetGap) {
+        return step(_ -> offsetGap);
+    }
+
+    private Failover.Progress step(ToLongFunction<String> offsetGaps) {
         GroupReset reset =
                 new GroupReset(groups, () -> new FakeCommits(groups, new AtomicReference<>()), (group, partitions) -> {
                     if (dies()) {
@@ -126,7 +131,7 @@ class FailoverTest {
                 });
         try {
             return new Failover(new MirrorState(topic, new DyingWriter(), "m", 1, () -> nowMs), reset, decision)
-                    .advance(scope(), offsetGap);
+                    .advance(scope(), offsetGaps);
         } catch (NoAnswerException e) {
             assertThat(e).hasMessageContaining("died");
             return new Failover.Waiting("a successor");
@@ -248,6 +253,18 @@ class FailoverTest {
 
     private Decision expiring(long expiresMs) {
         return new Decision(decision.topics(), List.of(), Set.of(), Set.of(), decision.point(), expiresMs);
+    }
+
+    @Test
+    void aSuccessorKeepsTheOffsetGapOfEachTopic() {
+        String exempt = scope().topics().keySet().iterator().next();
+        step(name -> name.equals(exempt) ? 0 : 5_000);
+        scope().topics().keySet().forEach(this::rewound);
+        step();
+        assertThat(scope().topics())
+                .hasSizeGreaterThan(1)
+                .allSatisfy((name, one) ->
+                        assertThat(one.desired().offsetGap()).isEqualTo(name.equals(exempt) ? 0 : 5_000));
     }
 
     @Test

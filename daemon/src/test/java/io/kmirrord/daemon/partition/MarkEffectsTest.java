@@ -12,6 +12,7 @@ import io.kmirrord.daemon.fake.FakeBridge;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Event;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import java.nio.ByteBuffer;
@@ -59,11 +60,15 @@ final class MarkEffectsTest {
     }
 
     private long put(Object... described) {
+        return putWithGap(0, described);
+    }
+
+    private long putWithGap(long gap, Object... described) {
         responses.clear();
         responses.addAll(List.of(described));
         bridge.log(PARTITION.bridgeId()).end(LMO);
         long mark = ((Event.MarkPut)
-                        marks.put(PARTITION, new Effect.PutMark(ID, LMO, 0)).join())
+                        marks.put(PARTITION, new Effect.PutMark(ID, LMO, gap)).join())
                 .offset();
         assertThat(bridge.log(PARTITION.bridgeId()).end()).isEqualTo(mark + 1);
         return mark;
@@ -75,6 +80,16 @@ final class MarkEffectsTest {
         assertThat(put(ORDINARY)).isEqualTo(LMO);
         configure(Map.of("unmarked.state.logs", "false"));
         assertThat(put(STATE_LOG)).isEqualTo(LMO);
+    }
+
+    @Test
+    void aPlannedMoveOmitsTheMarkUnlessTheLogIsEmptyOrEndsWithAMarker() {
+        assertThat(putWithGap(OffsetGaps.LOSSLESS, LAGGING, ORDINARY)).isEqualTo(OMITTED);
+        assertThat(putWithGap(
+                        OffsetGaps.LOSSLESS, new Response.StopFacts(LMO, LMO, false, true, false, Response.Marks.NONE)))
+                .isEqualTo(LMO);
+        lastBatch.putShort(ATTRIBUTES, (short) 0x30).putLong(PRODUCER_ID, 7);
+        assertThat(putWithGap(OffsetGaps.LOSSLESS, ORDINARY)).isEqualTo(LMO);
     }
 
     @Test

@@ -98,7 +98,7 @@ final class LocalFailoverTest {
         assertThat(run("--failover west f")).isEqualTo(LocalFailover.STILL_FENCED);
         assertThat(lines)
                 .containsExactly(
-                        "No offset gap: this command cannot read failover.offset.gap. If the mirror sets it, pass --offset-gap.",
+                        "Offset gap: 1000000000, because this command cannot read failover.offset.gap. If the mirror sets it, pass --offset-gap.",
                         "2 topics of mirror west with a replica on node 2: 2 partitions are still fenced",
                         "  orders-0: not opened without --yes; opening cannot be undone",
                         "  bills-0: not led by node 2; run this command on its leader's host");
@@ -116,11 +116,12 @@ final class LocalFailoverTest {
     @Test
     void aPartitionWhoseMarkIsRejectedStaysFencedWithTheReason() throws SettingsException {
         fake.log(ORDERS).leaderEpoch(1 << 20);
-        fake.rule(request -> request instanceof Request.ResetMark
+        fake.rule(request -> request instanceof Request.MarkGap
                 ? new BridgeException(ErrorCode.NOT_ENOUGH_REPLICAS, "needs min.insync.replicas")
                 : null);
         assertThat(run("--failover west --yes f")).isEqualTo(LocalFailover.STILL_FENCED);
         assertThat(lines.get(1)).contains("orders-0", "needs min.insync.replicas");
+        assertThat(fake.requests(Request.MarkGap.class)).isNotEmpty().allMatch(marks -> marks.gap() == 1_000_000_000);
         assertThat(fake.requests(Request.AdvanceFence.class))
                 .isNotEmpty()
                 .noneMatch(advance -> advance.phase() == Phase.STOPPED);

@@ -3,7 +3,6 @@ package io.kmirrord.it.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Tour;
@@ -39,7 +38,7 @@ final class SparkDStreamIT {
                 "--add-opens=java.base/java.lang.invoke=ALL-UNNAMED",
                 "--add-opens=java.base/java.util=ALL-UNNAMED"));
         sites = TwoSites.start(CLUSTERS, KafkaCluster.builder(), KafkaCluster.builder());
-        List<String> topics = List.of("current", "lagging", "unmarked");
+        List<String> topics = List.of("current", "lagging");
         try (Places west = new Places(sites.cluster("west"))) {
             for (String topic : topics) {
                 Records.create(sites.cluster("west"), topic, 1, 1);
@@ -48,7 +47,6 @@ final class SparkDStreamIT {
             }
         }
         sites.mirror(String.join(",", topics));
-        sites.run(ExitCode.OK, "--cluster east config west --set unmarked.topics=unmarked");
         new Tour(sites).promoteEast();
         topics.forEach(topic -> Records.write(sites.cluster("east"), new TopicPartition(topic, 0), 2, "new"));
     }
@@ -63,14 +61,7 @@ final class SparkDStreamIT {
     }
 
     @Test
-    void aJobThatLagsFailsAtTheMark() throws IOException {
-        Jobs.Run run = read("lagging");
-        assertThat(run.succeeded()).isFalse();
-        assertThat(run.output()).contains("Got wrong record", "got offset 11 instead");
-    }
-
-    @Test
-    void aJobThatLagsReadsAnUnmarkedTopic() throws IOException {
-        assertThat(read("unmarked").result()).isEqualTo("old-8,old-9,new-0,new-1");
+    void aJobThatLagsReadsAcrossThePromotion() throws IOException {
+        assertThat(read("lagging").result()).isEqualTo("old-8,old-9,new-0,new-1");
     }
 }

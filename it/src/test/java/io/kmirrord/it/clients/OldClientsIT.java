@@ -53,7 +53,8 @@ final class OldClientsIT {
         Records.write(fixture.source(), ORDERS, 118, "before");
         fixture.startTopics(List.of(ORDERS.topic()));
         fixture.awaitMirrored(List.of(ORDERS.topic()));
-        Console failover = Console.at(fixture.destination(), "failover", fixture.mirror(), "--yes");
+        Console failover =
+                Console.at(fixture.destination(), "failover", fixture.mirror(), "--offset-gap", "0", "--yes");
         assertThat(failover.exitCode()).as(failover.out() + failover.err()).isZero();
         Records.write(fixture.destination(), ORDERS, 48, "after");
     }

@@ -112,7 +112,7 @@ class ConfirmedResultsIT {
         assertThat(east(ExitCode.PARTIAL, "failover missing --yes"))
                 .contains("Lost: at least 1350 records", "2 of 5 partitions done")
                 .contains(names.split(", ", -1));
-        assertThat(write("east", "t-kept", 0)).isEqualTo(6);
+        assertThat(write("east", "t-kept", 0)).as("after the offset gap").isGreaterThan(1_000_005);
         assertThat(east(ExitCode.PARTIAL, "failover missing --yes")).contains(names.split(", ", -1));
     }
 
@@ -215,8 +215,8 @@ class ConfirmedResultsIT {
         assertClosed("a switchover away from this cluster");
         put(new Request.PutHold(ids, hold.at(Hold.Step.RELEASED), List.of(), false));
         east(ExitCode.OK, "failover closed --yes");
-        assertThat(write("east", "closed", 0))
-                .as("the checks have written nothing")
+        assertThat(write("east", "closed", 0) % 1_000_000)
+                .as("the checks have written nothing after the offset gap")
                 .isEqualTo(6);
     }
 

@@ -9,6 +9,7 @@ import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.ToolRun;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.testkit.cluster.KafkaClassPath;
@@ -272,7 +273,9 @@ class StateTopicDownIT {
                 TopicPartition partition = new TopicPartition(topic, index);
                 int abortMarkersAndMark = index == 0 ? 2 : 1;
                 long offset = Clients.send(client, topic, index, "after the failover");
-                assertThat(offset).as("%s", partition).isEqualTo(mirroredEnd(partition) + abortMarkersAndMark);
+                assertThat(offset)
+                        .as("%s", partition)
+                        .isEqualTo(mirroredEnd(partition) + abortMarkersAndMark + OffsetGaps.UNKNOWN_RATE);
                 assertThat(fixture.destinationOffsets().require(partition).lastStable())
                         .isEqualTo(offset + 1);
             }

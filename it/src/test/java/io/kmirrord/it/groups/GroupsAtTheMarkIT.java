@@ -86,7 +86,8 @@ final class GroupsAtTheMarkIT {
         Records.write(sites.cluster("west"), "rates", 1, LMO);
         west.commit("rates", first("rates"), LMO);
         west.commit("lagging", first("quiet"), LMO - 1);
-        onEast("create west --source west --topics quiet,wide,drilled,expired,promoted,killed,blocked,rates");
+        onEast(
+                "create west --source west --topics quiet,wide,drilled,expired,promoted,killed,blocked,rates --set failover.offset.gap=0");
         onEast("start west");
         synced("west", "quiet", first("quiet"), LMO);
     }
@@ -209,10 +210,10 @@ final class GroupsAtTheMarkIT {
 
     @Test
     @Order(4)
-    void aPromotionReportsNoMovedGroupAndARestartMovesItBack() {
+    void aPromotionMovesNoGroup() {
         assertThat(onEast("promote west --topics promoted --quiet-period 1s --yes"))
                 .doesNotContain("group promoted");
-        requireNoLag(first("promoted"), LMO + 1);
+        requireNoLag(first("promoted"), LMO);
         onEast("start west --topics promoted");
         synced("west", "promoted", first("promoted"), LMO);
     }
@@ -221,26 +222,27 @@ final class GroupsAtTheMarkIT {
     @Order(5)
     void aSwitchoverAndBackAndAFailback() {
         TopicPartition switched = first("switched");
-        onEast("create planned --source west --topics switched");
+        onEast("create planned --source west --topics switched --set failover.offset.gap=0");
         onEast("start planned");
         onEast("switchover planned --yes");
-        requireNoLag(switched, LMO + 1);
+        requireNoLag(switched, LMO);
         sites.run(ExitCode.OK, "--cluster west switchover east-planned --yes");
-        assertThat(committed(west, "switched", switched)).isEqualTo(new OffsetAndMetadata(LMO + 2, "note"));
+        assertThat(committed(west, "switched", switched)).isEqualTo(new OffsetAndMetadata(LMO, "note"));
 
-        synced("planned", "switched", switched, LMO + 2);
+        synced("planned", "switched", switched, LMO);
         onEast("failover planned --yes");
-        requireNoLag(switched, LMO + 3);
+        requireNoLag(switched, LMO + 1);
         Records.write(sites.cluster("east"), switched, 5, "new");
         onEast("failback planned --yes");
         sites.run(ExitCode.OK, "--cluster west promote east-planned --quiet-period 1s --yes");
-        assertThat(committed(west, "switched", switched).offset()).isEqualTo(LMO + 3);
+        assertThat(committed(west, "switched", switched).offset()).isEqualTo(LMO + 1);
     }
 
     @Test
     @Order(6)
     void aConsistentFailover() {
-        onEast("create whole --source west --topics rewound --set consistent.failover=true");
+        onEast(
+                "create whole --source west --topics rewound --set failover.offset.gap=0 --set consistent.failover=true");
         onEast("start whole");
         soon().untilAsserted(() -> onEast("plan failover whole --consistent"));
         onEast("failover whole --consistent --yes");

@@ -140,6 +140,7 @@ final class ReportParser {
         double copied = -1;
         double recordBytes = -1;
         boolean grew = false;
+        double peak = -1;
         require(JsonToken.START_OBJECT);
         while (nextField()) {
             switch (json.currentName()) {
@@ -147,10 +148,11 @@ final class ReportParser {
                 case "copied" -> copied = json.getDoubleValue();
                 case "recordBytes" -> recordBytes = json.getDoubleValue();
                 case "grew" -> grew = json.getBooleanValue();
+                case "peak" -> peak = json.getDoubleValue();
                 default -> json.skipChildren();
             }
         }
-        return new Activity(written, copied, recordBytes, grew);
+        return new Activity(written, copied, recordBytes, grew, peak);
     }
 
     private Confirmation confirmation() throws IOException {

@@ -34,7 +34,7 @@ final class ProgressCodecTest {
                 "ö",
                 5,
                 true,
-                new Activity(200, 0.5, -1, true),
+                new Activity(200, 0.5, -1, true, 250),
                 true,
                 new PartitionProgress.Confirmation(3, 4, true));
     }
@@ -51,7 +51,7 @@ final class ProgressCodecTest {
                                 + "\"topicId\":\"01234567-89ab-cdef-0123-456789abcdef\",\"partition\":0},\"topic\":\"orders\",\"leaderEpoch\":3,"
                                 + "\"sourceLogStart\":1,\"sourceEnd\":90,\"localEnd\":80,\"localHighWatermark\":70,\"lagMs\":1500,\"sourceAwaySinceMs\":77,"
                                 + "\"bytesAppended\":4096,\"note\":\"ö\",\"atMs\":5,\"snapshot\":true,"
-                                + "\"activity\":{\"written\":200.0,\"copied\":0.5,\"recordBytes\":-1.0,\"grew\":true},\"yielding\":true,\"confirmation\":{\"nodeId\":3,\"atMs\":4,\"current\":true}}]}");
+                                + "\"activity\":{\"written\":200.0,\"copied\":0.5,\"recordBytes\":-1.0,\"grew\":true,\"peak\":250.0},\"yielding\":true,\"confirmation\":{\"nodeId\":3,\"atMs\":4,\"current\":true}}]}");
     }
 
     @Test

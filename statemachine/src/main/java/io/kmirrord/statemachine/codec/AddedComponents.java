@@ -101,6 +101,7 @@ final class AddedComponents {
             new Added(DaemonRequest.CheckRequest.class, "start", false),
             new Added(DaemonRequest.PromotionCheck.class, "assessed", false),
             new Added(DaemonRequest.ScopedFailover.class, "offsetGap", DaemonRequest.ScopedFailover.SAME_GAP),
+            new Added(DaemonRequest.ScopedFailover.class, "smallerGaps", Map.of()),
             new Added(RecordValue.AclSync.class, "vanishedMs", Map.of()),
             new Added(RecordValue.GroupSync.class, "cutsOwed", List.of()),
             new Added(RecordValue.GroupSync.class, "ownPlaces", List.of()),

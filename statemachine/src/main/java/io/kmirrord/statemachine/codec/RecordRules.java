@@ -90,6 +90,11 @@ record RecordRules(long writtenMs) {
             Map.entry("reversedStart", COUNT),
             Map.entry("firstOffset", COUNT),
             Map.entry("offsetGap", number(-1, OffsetGaps.MAX)),
+            Map.entry(
+                    "smallerGaps",
+                    new Rule(
+                            "0 to " + OffsetGaps.MAX + " offsets by topic",
+                            value -> !(value instanceof Long size) || (size >= 0 && size <= OffsetGaps.MAX))),
             Map.entry("fromMs", number(-2, MOST_LONG)),
             Map.entry("leaderEpoch", EPOCH),
             Map.entry("sourceLeaderEpoch", EPOCH),

@@ -120,8 +120,8 @@ public final class MirrorSetting {
             OffsetGaps.SETTING,
             0L,
             OffsetGaps::parse,
-            "Offsets that `failover` and `stop` leave unused in each partition, for applications that store offsets outside"
-                    + " Kafka: 1000 to 2000000000, or 0 for none");
+            "Offsets that `failover` and `stop` leave unused in each partition: 1000 to 2000000000, or 0 for none. Unless"
+                    + " it is set, the size is derived from each topic's rate");
     static final Setting<Boolean> UNMARKED_STATE_LOGS = TABLE.flag(
             "unmarked.state.logs", true, "Whether a stop omits the mark in [state logs](applications.md#state-logs)");
     static final Setting<List<String>> UNMARKED_TOPICS = TABLE.list()

@@ -313,6 +313,7 @@ public sealed interface DaemonRequest extends RecordValue {
      * @param excludes topic names and RE2 patterns, which take precedence over {@code topics}
      * @param confirmedOffsets the most offsets that a failover which needs a confirmation may truncate, or {@link #UNCONFIRMED}
      * @param offsetGap as in {@link io.kmirrord.statemachine.DesiredState}, or {@link #SAME_GAP}
+     * @param smallerGaps by topic, the exceptions from {@code offsetGap}
      */
     record ScopedFailover(
             List<String> topics,
@@ -320,20 +321,29 @@ public sealed interface DaemonRequest extends RecordValue {
             long confirmedOffsets,
             boolean preview,
             long expiresMs,
-            long offsetGap)
+            long offsetGap,
+            Map<String, Long> smallerGaps)
             implements CoordinatorRequest {
         public static final long UNCONFIRMED = -1;
         /** An unfinished failover keeps its offset gap, and a new one has none. */
         public static final long SAME_GAP = -1;
+        /** Keeps the request within the size of a record. Further topics get the larger gap, which is the safe side. */
+        public static final int MOST_SMALLER_GAPS = 2_000;
 
         public ScopedFailover(
                 List<String> topics, List<String> excludes, long confirmedOffsets, boolean preview, long expiresMs) {
-            this(topics, excludes, confirmedOffsets, preview, expiresMs, SAME_GAP);
+            this(topics, excludes, confirmedOffsets, preview, expiresMs, SAME_GAP, Map.of());
         }
 
         public ScopedFailover {
             topics = List.copyOf(topics);
             excludes = List.copyOf(excludes);
+            smallerGaps = Map.copyOf(smallerGaps);
+        }
+
+        /** Returns the offset gap of a topic, or {@link #SAME_GAP}. */
+        public long gapOf(String topic) {
+            return smallerGaps.getOrDefault(topic, offsetGap);
         }
     }
 

@@ -98,12 +98,13 @@ public record ConsistentRun(
         }
         Stamp stamp = call.stamp();
         RecordKey.Request key = new RecordKey.Request(mirror(), stamp.operationId());
+        Opening opening = Opening.before(check()).with(plan.gap(), DesiredStateVerb.FAILOVER);
         // The confirmation may have taken a long time, so the coordinator's timeout starts now.
         long expiresMs = requests().expiresMs();
-        Plan request = destination.readToEnd(view -> plan.request(view, stamp, key, expiresMs, drill));
+        Plan request =
+                destination.readToEnd(view -> plan.with(opening.gap()).request(view, stamp, key, expiresMs, drill));
         Change change = new Change(call, options, VERB, mirror(), stamp);
         Waiter waiter = change.waiter(destination, "the failover may still start or be running; " + again());
-        Opening opening = Opening.before(check()).with(plan.gap());
         destination.write(request.records());
         call.noteProgress(VERB + " " + mirror() + ": waiting for the mirror's coordinator");
         Outcome outcome = requests().await(waiter, key).orElseThrow(() -> timedOut(change, unanswered(expiresMs)));
@@ -213,7 +214,7 @@ public record ConsistentRun(
         MoveCheck check = check();
         Observation seen = check.observe();
         Evidence known = check.evidence(seen);
-        List<String> warnings = new ArrayList<>(GapWarnings.of(destination, mirror(), plan.gap(), check.selected()));
+        List<String> warnings = new ArrayList<>();
         ReadinessReport.reminder(MirrorReport.of(seen, check.selected(), known)).ifPresent(warnings::add);
         return new RecoveryPointReport(
                 VERB,

@@ -36,7 +36,6 @@ import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -66,7 +65,9 @@ public record DesiredStateRun(
         // The confirmation may have taken a long time, and the stop time determines which source records count as
         // later.
         Stamp agreed = stamp.at(call.clock().millis());
-        Opening opening = verb.stops() ? Opening.before(check(destination)).with(gap) : null;
+        Opening opening = verb.stops() ? Opening.before(check(destination)).with(gap, verb) : null;
+        DesiredStatePlan sized =
+                opening == null ? plan : new DesiredStatePlan(verb, call.mirror(), patterns, opening.gap());
         UnaryOperator<ChangeReport> review = opening == null || verb == DesiredStateVerb.DRILL
                 ? UnaryOperator.identity()
                 : opening::withForgottenTopics;
@@ -75,14 +76,7 @@ public record DesiredStateRun(
                 verb.stops() && change.dryRun() ? check(destination).deleted() : Set.of();
         ChangeReport report = new Change(
                         call, change, verb.toString(), call.mirror(), agreed, awaitsLeaders, review, opening)
-                .run(destination, view -> plan.withDeleted(deleted).decide(view, agreed));
-        if (verb.stops() && change.dryRun()) {
-            report = report.with(
-                    gapWarnings(destination).stream()
-                            .map(text -> "warning: " + text)
-                            .toList(),
-                    Map.of());
-        }
+                .run(destination, view -> sized.withDeleted(deleted).decide(view, agreed));
         if (verb.stops()
                 && change.dryRun()
                 && !report.steps().isEmpty()
@@ -150,7 +144,6 @@ public record DesiredStateRun(
         if (!abandoned.isEmpty()) {
             warnings.add(ConsistentPlan.abandons(abandoned));
         }
-        warnings.addAll(gapWarnings(destination));
         MoveCheck check = check(destination);
         Evidence known = check.evidence(check.observe());
         Set<String> deleted = MoveCheck.deleted(known);
@@ -168,10 +161,6 @@ public record DesiredStateRun(
                                 .map(text -> System.lineSeparator() + "Warning: " + text)
                                 .collect(Collectors.joining())
                         + deletionWarning(deleted));
-    }
-
-    private List<String> gapWarnings(Destination destination) {
-        return GapWarnings.of(destination, call.mirror(), gap, Snapshot.wanted(patterns));
     }
 
     /** Returns the line that a prompt appends for deleted topics; empty if there are none. */

@@ -10,7 +10,6 @@ import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.DrillMarks;
 import io.kmirrord.cli.plan.FirstReplication;
-import io.kmirrord.cli.plan.OffsetGapPlan;
 import io.kmirrord.cli.plan.PlainFailover;
 import io.kmirrord.cli.report.MirrorReport;
 import io.kmirrord.cli.report.MoveFinding;
@@ -88,8 +87,6 @@ public record MovePreview(Invocation call, DesiredStateVerb verb) {
                 .read(view -> OrderAdvice.of(view, call.mirror()))
                 .flatMap(OrderAdvice::setting)
                 .ifPresent(warnings::add);
-        warnings.addAll(
-                GapWarnings.of(destination, call.mirror(), OffsetGapPlan.BY_SETTING, Snapshot.wanted(patterns)));
         return warnings;
     }
 
