@@ -77,10 +77,6 @@ final class Examples {
             new Example("verify", "Show the progress", "verify west --status"),
             new Example("plan", "Estimate the data loss of a failover", "plan failover west"),
             new Example("plan failover", "Estimate the data loss of a failover", "plan failover west"),
-            new Example(
-                    "plan failover",
-                    "Show the recovery point for exactly-once applications",
-                    "plan failover west --consistent"),
             new Example("plan promote", "Check whether the mirror is ready for a promotion", "plan promote west"),
             new Example(
                     "plan failback",
@@ -109,7 +105,10 @@ final class Examples {
             new Example("failover", "Test a failover of one topic", "failover west --topics orders --drill"),
             new Example("end-drill", "Count the test records", "end-drill west --dry-run"),
             new Example("end-drill", "Remove them, and resume mirroring", "end-drill west"),
-            new Example("failover", "Fail over with every transaction whole or absent", "failover west --consistent"),
+            new Example(
+                    "failover",
+                    "Open the topics that have no recovery point",
+                    "failover west --accept TORN_TRANSACTIONS"),
             new Example(
                     "failover",
                     "From a script, without waiting for offline partitions",

@@ -195,11 +195,11 @@ public enum CliError {
     NO_RECOVERY_POINT(
             2040,
             "cannot fail over mirror '%s' consistently, and nothing was changed%s: %s",
-            "resolve the reason, then retry; a partition that lags can catch up only while the source is available. `mirrorctl plan failover {1:MIRROR}{topics} --consistent` shows which topics have a recovery point, and --exclude leaves out the others. A plain `mirrorctl failover {1:MIRROR}{topics}{stop options}` remains available, but can tear transactions"),
+            "resolve the reason, then retry; a partition that lags can catch up only while the source is available. `mirrorctl plan failover {1:MIRROR}{topics} --consistent` shows which topics have a recovery point, and --exclude leaves out the others. `mirrorctl failover {1:MIRROR}{topics}{stop options} --accept TORN_TRANSACTIONS` opens the topics as they are"),
     FAILOVER_IN_PROGRESS(
             2041,
             "cannot run %s on mirror '%s': a consistent failover is in progress for %s",
-            "run `mirrorctl failover {2:MIRROR} --topics TOPICS --consistent` with the topics of that failover to wait for it"),
+            "run `mirrorctl failover {2:MIRROR} --topics TOPICS` with the topics of that failover to wait for it"),
     RPO_LIMITED(
             2050,
             "cannot %s mirror '%s': the source would reject writes to these topics, which have an RPO limit: %s",
@@ -296,11 +296,11 @@ public enum CliError {
     FAILOVER_UNFINISHED(
             5004,
             "the consistent failover of mirror '%s' is not complete, and %s: %s",
-            "keep the applications stopped, and repeat the command to wait again; `mirrorctl describe {1:MIRROR}` shows the progress. A plain `mirrorctl failover {1:MIRROR}{topics}{stop options}` opens the topics immediately, but abandons the guarantee"),
+            "keep the applications stopped, and repeat the command to wait again; `mirrorctl describe {1:MIRROR}` shows the progress. `mirrorctl failover {1:MIRROR}{topics}{stop options} --accept TORN_TRANSACTIONS` opens the topics immediately, but abandons the guarantee"),
     NO_PREVIEW(
             5005,
             "the recovery point of mirror '%s' is unknown, and nothing was changed: %s",
-            "check the daemons with `mirrorctl describe {1:MIRROR}`, then retry. A plain `mirrorctl failover {1:MIRROR}{topics}{stop options}` needs no coordinator, but can tear transactions"),
+            "check the daemons with `mirrorctl describe {1:MIRROR}`, then retry. `mirrorctl failover {1:MIRROR}{topics}{stop options} --accept TORN_TRANSACTIONS` needs no coordinator, but can tear transactions"),
     API_RESULT_UNKNOWN(
             5010,
             "the operation on mirror '%s' has no result: its server has stopped, or cannot write to the state topic",

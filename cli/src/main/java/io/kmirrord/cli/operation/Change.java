@@ -61,6 +61,19 @@ public record Change(
         this(call, options, name, mirror, stamp, UnaryOperator.identity());
     }
 
+    /** Returns the same change with a further review. */
+    public Change reviewing(UnaryOperator<ChangeReport> further) {
+        return new Change(
+                call,
+                options,
+                name,
+                mirror,
+                stamp,
+                awaitsLeaders,
+                report -> further.apply(review.apply(report)),
+                opening);
+    }
+
     /** Computes the plan from the newest view, writes it, and returns it. For changes that have nothing to wait for. */
     public Plan settle(Destination destination, Function<StateView, Plan> decide) {
         var plan = destination.readToEnd(decide);

@@ -70,7 +70,7 @@ public record Requests(Invocation call, Destination destination, String mirror, 
             BiFunction<RecordKey.Request, Outcome, T> result) {
         RecordKey.Request key = send(call.stamp().operationId(), request.apply(expiresMs()));
         Optional<T> found = call.waiter(destination, timeout, interrupted)
-                .until(() -> destination.read(view -> outcome(view, key)), Optional::isPresent)
+                .until(() -> outcome(key), Optional::isPresent)
                 .map(outcome -> result.apply(key, outcome));
         remove(obsolete(key, found.isPresent(), cleanup), found.isPresent());
         return found;
@@ -155,6 +155,11 @@ public record Requests(Invocation call, Destination destination, String mirror, 
             }
             call.note("warning: failed to remove the request from the state topic: " + e.detail());
         }
+    }
+
+    /** Returns the outcome of a request, if it has arrived. */
+    public Optional<Outcome> outcome(RecordKey.Request key) {
+        return destination.read(view -> outcome(view, key));
     }
 
     private static Optional<Outcome> outcome(StateView view, RecordKey.Request key) {

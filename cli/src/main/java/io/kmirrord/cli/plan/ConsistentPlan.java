@@ -9,9 +9,11 @@ import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
+import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover.Sets;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecoverySets;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -69,28 +71,53 @@ public record ConsistentPlan(
         MirrorSnapshot facts = MirrorSnapshot.of(view, mirror);
         List<DesiredTopic> topics = selected(facts);
         if (topics.stream().anyMatch(topic -> isUnfinished(facts, topic))) {
-            return gap.flag().map(size -> scoped(expiresMs, size, Map.of())).orElseGet(() -> message(false, expiresMs));
+            return gap.flag()
+                    .<DaemonRequest.CoordinatorRequest>map(size -> new ScopedFailover(
+                            patterns.texts(),
+                            excludes.texts(),
+                            confirmedLoss,
+                            false,
+                            expiresMs,
+                            size,
+                            Map.of(),
+                            Sets.ALL_OR_NONE))
+                    .orElseGet(() -> message(false, expiresMs));
         }
-        OffsetGapPlan rewound = gap.afterRewind(confirmedLoss);
-        Map<String, Long> sizes = topics.stream()
-                .filter(topic -> topic.state() != Desired.STOPPED)
-                .collect(Collectors.toMap(DesiredTopic::topic, topic -> rewound.of(facts, topic)));
-        long largest = sizes.values().stream().mapToLong(Long::longValue).max().orElse(0);
-        return largest == 0
-                ? message(false, expiresMs)
-                : scoped(
-                        expiresMs,
-                        largest,
-                        sizes.entrySet().stream()
-                                .filter(size -> size.getValue() < largest)
-                                .sorted(Map.Entry.comparingByValue())
-                                .limit(ScopedFailover.MOST_SMALLER_GAPS)
-                                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+        ScopedFailover sized = sized(
+                facts, topics.stream().filter(topic -> topic.state() != Desired.STOPPED), expiresMs, Sets.ALL_OR_NONE);
+        return sized.offsetGap() == 0 ? message(false, expiresMs) : sized;
     }
 
-    private DaemonRequest.CoordinatorRequest scoped(long expiresMs, long offsetGap, Map<String, Long> smallerGaps) {
+    private ScopedFailover sized(MirrorSnapshot facts, Stream<DesiredTopic> topics, long expiresMs, Sets sets) {
+        OffsetGapPlan rewound = gap.afterRewind(confirmedLoss);
+        Map<String, Long> sizes =
+                topics.collect(Collectors.toMap(DesiredTopic::topic, topic -> rewound.of(facts, topic)));
+        long largest = sizes.values().stream().mapToLong(Long::longValue).max().orElse(0);
+        Map<String, Long> smaller = sizes.entrySet().stream()
+                .filter(size -> size.getValue() < largest)
+                .sorted(Map.Entry.comparingByValue())
+                .limit(ScopedFailover.MOST_SMALLER_GAPS)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         return new ScopedFailover(
-                patterns.texts(), excludes.texts(), confirmedLoss, false, expiresMs, offsetGap, smallerGaps);
+                patterns.texts(), excludes.texts(), confirmedLoss, false, expiresMs, largest, smaller, sets);
+    }
+
+    /** Returns the request of a failover that decides for each set. */
+    public ScopedFailover forEachSet(
+            StateView view, SetSelection selection, Sets sets, boolean preview, long expiresMs) {
+        if (preview) {
+            // The command stops these before its request, but a preview does not.
+            List<String> ignored =
+                    selection.asTheyAre().stream().limit(NameList.MOST).toList();
+            return new ScopedFailover(
+                    patterns.texts(), ignored, confirmedLoss, true, expiresMs, ScopedFailover.SAME_GAP, Map.of(), sets);
+        }
+        MirrorSnapshot facts = MirrorSnapshot.of(view, mirror);
+        return sized(
+                facts,
+                selected(facts).stream().filter(topic -> selection.rewound().contains(topic.topic())),
+                expiresMs,
+                sets);
     }
 
     /** Returns the request, in its plain form unless an option needs the scoped one. */

@@ -22,6 +22,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,11 +30,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param patterns select the topics; empty for all topics of the mirror
  * @param deleted topics that are known to be deleted on the destination, which changes only the text of their steps
+ * @param sets the topics whose stop the coordinator writes
  */
 public record DesiredStatePlan(
-        DesiredStateVerb verb, String mirror, TopicPatterns patterns, OffsetGapPlan gap, Set<String> deleted) {
+        DesiredStateVerb verb,
+        String mirror,
+        TopicPatterns patterns,
+        OffsetGapPlan gap,
+        Set<String> deleted,
+        SetSelection sets) {
     public DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatterns patterns, OffsetGapPlan gap) {
-        this(verb, mirror, patterns, gap, Set.of());
+        this(verb, mirror, patterns, gap, Set.of(), SetSelection.NONE);
     }
 
     public DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatterns patterns) {
@@ -41,7 +48,34 @@ public record DesiredStatePlan(
     }
 
     public DesiredStatePlan withDeleted(Set<String> topics) {
-        return new DesiredStatePlan(verb, mirror, patterns, gap, topics);
+        return new DesiredStatePlan(verb, mirror, patterns, gap, topics, sets);
+    }
+
+    public DesiredStatePlan with(SetSelection selection) {
+        return new DesiredStatePlan(verb, mirror, patterns, gap, deleted, selection);
+    }
+
+    /** Returns the desired states that stop running topics without a rewind, after the rest of the plan was written. */
+    public List<StateRecord> plainStops(StateView view, Stamp stamp, List<String> names) {
+        MirrorSnapshot facts = MirrorSnapshot.of(view, mirror);
+        return names.stream()
+                .flatMap(name -> Stream.ofNullable(facts.topics().get(name)))
+                .filter(topic -> topic.state() != Desired.STOPPED)
+                .map(topic -> revision(facts, topic, stamp))
+                .toList();
+    }
+
+    private StateRecord revision(MirrorSnapshot facts, StateView.DesiredTopic topic, Stamp stamp) {
+        return revision(
+                topic,
+                desired(topic),
+                topic.desired().overwriteLocal()
+                        && mayOverwrite(facts.statesOf(topic.topicId()).values()),
+                topic.desired().confirmCut(),
+                topic.desired().seenEnds(),
+                verb.stops() ? null : ConsistentPlan.rewind(topic),
+                offsetGap(facts, topic),
+                stamp);
     }
 
     /**
@@ -91,6 +125,11 @@ public record DesiredStatePlan(
             }
             var desired = desired(topic);
             var generation = topic.generation();
+            if (sets.rewound().contains(topic.topic())) {
+                steps.add(step(topic) + ", at a recovery point");
+                goals.add(Goal.standing(topic.topic(), generation, desired));
+                continue;
+            }
             if (verb.stops() && ConsistentPlan.isUnfinished(facts, topic)) {
                 abandoned.add(topic.topic());
             } else if (desired == topic.state() && verb != DesiredStateVerb.RECOVER && !changesGap(facts, topic)) {
@@ -98,24 +137,17 @@ public record DesiredStatePlan(
                 continue;
             }
             steps.add(step(topic));
-            writes.add(revision(
-                    topic,
-                    desired,
-                    topic.desired().overwriteLocal()
-                            && mayOverwrite(facts.statesOf(topic.topicId()).values()),
-                    topic.desired().confirmCut(),
-                    topic.desired().seenEnds(),
-                    verb.stops() ? null : ConsistentPlan.rewind(topic),
-                    offsetGap(facts, topic),
-                    stamp));
+            writes.add(revision(facts, topic, stamp));
             goals.add(Goal.fresh(topic.topic(), generation, desired, facts.statesOf(topic.topicId())));
         }
         if (!abandoned.isEmpty()) {
             notes.add("warning: " + ConsistentPlan.abandons(abandoned));
         }
-        boolean lossless = verb == DesiredStateVerb.PROMOTE || verb == DesiredStateVerb.SWITCHOVER;
-        if (verb.stops() && !lossless && !writes.isEmpty()) {
-            PlainFailover.warnings(view, mirror).forEach(text -> notes.add("warning: " + text));
+        if (!sets.asTheyAre().isEmpty()) {
+            notes.add("not rewound, so their transactions can be torn: " + Texts.some(sets.asTheyAre()));
+        }
+        if (sets.tears() && !writes.isEmpty()) {
+            PlainFailover.duringUpgrade(view, mirror, stamp.nowMs()).ifPresent(text -> notes.add("warning: " + text));
         }
         Plan plan = new Plan(steps, writes, goals, notes);
         Plan marked = verb.stops()
@@ -176,7 +208,7 @@ public record DesiredStatePlan(
         } else if (noTopics) {
             notes.add("mirror " + mirror + " has no topics yet");
         }
-        if (!writes.isEmpty()) {
+        if (!writes.isEmpty() || !sets.unfinished().containsAll(sets.rewound())) {
             writes.add(
                     0,
                     stamp.operation(

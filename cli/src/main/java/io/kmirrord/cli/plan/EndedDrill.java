@@ -74,15 +74,6 @@ public record EndedDrill(String mirror, List<String> topics, boolean hasOthers) 
                         .anyMatch(topic -> topic.state() != Desired.STOPPED || ConsistentPlan.rewind(topic) != null));
     }
 
-    /** Returns a clause with the consistent failover of the other topics, if there are any, and the plain one of these. */
-    public String advice() {
-        return (hasOthers
-                        ? "run `mirrorctl failover " + mirror + " --consistent --exclude "
-                                + Commands.word(String.join(",", topics)) + "` for the other topics, and then "
-                        : "")
-                + plain("");
-    }
-
     /**
      * Returns a clause with the plain failover of these topics, and its risk.
      *
@@ -90,7 +81,8 @@ public record EndedDrill(String mirror, List<String> topics, boolean hasOthers) 
      */
     public String plain(String options) {
         return "run `mirrorctl failover " + mirror + Commands.topics(topics) + options
-                + "` without --consistent. The drilled topics get no new recovery point without the source, and open as they were"
+                + " --accept " + SetSelection.TORN
+                + "`. The drilled topics get no new recovery point without the source, and open as they were"
                 + " at the start of the drill, so their transactions can be torn unless the drill was consistent and had all of their topics";
     }
 }

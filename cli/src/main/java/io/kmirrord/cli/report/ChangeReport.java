@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param steps the completed or planned steps
  * @param partitions how far each got; empty unless the command waited
  * @param details further facts, only for display
- * @param recoveryPoint null unless a consistent failover reports it
+ * @param recoveryPoint null unless topics were rewound
  * @param findings of a stop, failover, promotion, switchover or failback; empty for other commands
  * @param loss of a stop or failover, or of a switchover that has proven it; otherwise null
  * @param rpoBounds of the topics that a stop or failover opened and that have a limit; null where {@code loss} is
@@ -58,7 +58,7 @@ public record ChangeReport(
         LEFT_BEHIND("left behind"),
         /** A consistent failover may have torn transactions. */
         NOT_CONSISTENT("not consistent"),
-        /** A consistent failover of a site has left out the topics of an ended drill. */
+        /** Topics were not opened, because they have no recent recovery point. */
         STILL_READ_ONLY("still read-only");
 
         private final String key;
@@ -120,10 +120,13 @@ public record ChangeReport(
 
     /** Returns a copy with the recovery point of a consistent failover. */
     public ChangeReport with(RecoveryPoint point) {
+        return withSummaryOf(point).with(RecoveryPointReport.notes(mirror, point), Map.of());
+    }
+
+    /** As {@link #with(RecoveryPoint)}, without the notes. */
+    ChangeReport withSummaryOf(RecoveryPoint point) {
         return changed(copy -> copy.recoveryPoint = point)
-                .with(
-                        RecoveryPointReport.notes(mirror, point),
-                        Map.of(RECOVERY_POINT, RecoveryPointReport.summary(point)));
+                .with(List.of(), Map.of(RECOVERY_POINT, RecoveryPointReport.summary(point)));
     }
 
     /** Returns a copy with further notes and details. */

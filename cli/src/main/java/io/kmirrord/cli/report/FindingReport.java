@@ -3,7 +3,6 @@ package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.io.Durations;
-import io.kmirrord.cli.plan.PlainFailover;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.assessment.CommandTarget;
 import io.kmirrord.statemachine.assessment.Evidence;
@@ -75,13 +74,9 @@ record FindingReport(
                     false);
         }
 
-        /** Returns the remedy for a lost source. A plain failover would give up the protection of a consistent mirror. */
+        /** Returns the remedy for a lost source. */
         String previewFailover() {
-            CommandTarget target = target(List.of());
-            return PlainFailover.ignoresProtection(config)
-                    ? "to preview a failover, run `mirrorctl plan failover " + mirror + Commands.topics(target.topics())
-                            + " --consistent`"
-                    : FindingCode.SOURCE_UNREACHABLE.remedy(target);
+            return FindingCode.SOURCE_UNREACHABLE.remedy(target(List.of()));
         }
 
         private static Set<String> topics(Stream<PartitionEvidence> partitions) {

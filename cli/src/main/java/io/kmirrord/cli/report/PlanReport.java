@@ -7,7 +7,6 @@ import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.Sizes;
 import io.kmirrord.cli.io.TextTable;
-import io.kmirrord.cli.plan.PlainFailover;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.assessment.Consequence;
 import io.kmirrord.statemachine.assessment.Evidence;
@@ -19,6 +18,7 @@ import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.ObstacleLines;
+import io.kmirrord.statemachine.view.RecoveryPoint;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -54,6 +54,8 @@ import org.jspecify.annotations.Nullable;
  * @param findings with their effects on the operation
  * @param obstacles for which the comparison with the source would reject a promotion, regardless of accepted findings; null if none is
  *     known
+ * @param recoveryPoint the total of the sets that a failover would rewind; null if there are none
+ * @param left the topics that would stay read-only, because they have no recent recovery point; null if there are none
  * @param assessed the mirror that the plan is about
  * @param notes the warnings that are neither findings nor about single topics
  */
@@ -75,6 +77,9 @@ public record PlanReport(
         List<String> warnings,
         List<MoveFinding> findings,
         @Nullable List<String> obstacles,
+        @Nullable RecoveryPoint recoveryPoint,
+        @Nullable List<String> left,
+        @JsonIgnore Optional<SetsReport> sets,
         @JsonIgnore MirrorReport assessed,
         @JsonIgnore List<String> notes)
         implements Report {
@@ -93,10 +98,50 @@ public record PlanReport(
             String destinationClusterId,
             Map<TopicPartition, Long> open,
             Heartbeats heartbeats,
+            Optional<SetsReport> sets,
             List<String> notes) {
         var live = mirror.topics().stream()
                 .filter(topic -> !topic.desired().equals("STOPPED"))
                 .toList();
+        var transactions = new TreeMap<String, Long>();
+        open.forEach((partition, offset) -> transactions.put(partition.toString(), offset));
+        transactions.values().removeIf(offset -> offset < 0);
+        var partitions =
+                live.stream().flatMap(topic -> topic.partitions().stream()).toList();
+
+        return new PlanReport(
+                verb,
+                mirror.mirror(),
+                mirror.sourceClusterId(),
+                destinationClusterId,
+                mirror.sourceAwaySince(),
+                TopicLag.total(mirror),
+                TopicLag.each(mirror),
+                transactions,
+                partitions.size() - open.size(),
+                blocked(mirror, live, heartbeats),
+                mirror.notSynced().stream()
+                        .filter(one -> one.kind().equals("group"))
+                        .toList(),
+                Figure.of(mirror.assessment().loss()),
+                (int) mirror.evidence().partitions().stream()
+                        .filter(one -> one.isActive() && one.local().isMinIsrUnknown())
+                        .count(),
+                scope(mirror, FindingCode.TOPIC_MISSING),
+                Stream.of(texts(mirror, findings), older(mirror, SyncReason.SOURCE_ONLY), notes.stream())
+                        .flatMap(texts -> texts)
+                        .toList(),
+                findings,
+                obstacles.lines().isEmpty() ? null : new NameList(obstacles.texts(), obstacles.omitted()).lines(),
+                sets.map(one -> one.outcome().point()).orElse(null),
+                sets.map(SetsReport::closed).filter(closed -> !closed.isEmpty()).orElse(null),
+                sets,
+                mirror,
+                notes);
+    }
+
+    private static Map<String, List<String>> blocked(
+            MirrorReport mirror, List<TopicReport> live, Heartbeats heartbeats) {
         Set<String> underMinIsr = Set.copyOf(scope(mirror, FindingCode.UNDER_MIN_ISR));
         var blocked = new TreeMap<String, List<String>>();
         for (var topic : live) {
@@ -120,38 +165,7 @@ public record PlanReport(
                                 topic.reason().isEmpty() ? "cannot be described" : topic.reason(),
                                 name -> new ArrayList<>())
                         .add(topic.topic()));
-        var transactions = new TreeMap<String, Long>();
-        open.forEach((partition, offset) -> transactions.put(partition.toString(), offset));
-        transactions.values().removeIf(offset -> offset < 0);
-        var partitions =
-                live.stream().flatMap(topic -> topic.partitions().stream()).toList();
-
-        return new PlanReport(
-                verb,
-                mirror.mirror(),
-                mirror.sourceClusterId(),
-                destinationClusterId,
-                mirror.sourceAwaySince(),
-                TopicLag.total(mirror),
-                TopicLag.each(mirror),
-                transactions,
-                partitions.size() - open.size(),
-                blocked,
-                mirror.notSynced().stream()
-                        .filter(one -> one.kind().equals("group"))
-                        .toList(),
-                Figure.of(mirror.assessment().loss()),
-                (int) mirror.evidence().partitions().stream()
-                        .filter(one -> one.isActive() && one.local().isMinIsrUnknown())
-                        .count(),
-                scope(mirror, FindingCode.TOPIC_MISSING),
-                Stream.of(texts(mirror, findings), older(mirror, SyncReason.SOURCE_ONLY), notes.stream())
-                        .flatMap(texts -> texts)
-                        .toList(),
-                findings,
-                obstacles.lines().isEmpty() ? null : new NameList(obstacles.texts(), obstacles.omitted()).lines(),
-                mirror,
-                notes);
+        return blocked;
     }
 
     private static Stream<String> texts(MirrorReport mirror, List<MoveFinding> findings) {
@@ -195,7 +209,8 @@ public record PlanReport(
                 .toList();
         Screen screen = new Screen(
                 verb + " " + mirror + (hasBlockingFinding() || obstacles != null ? " is blocked; it" : "")
-                        + " would make " + Plural.of(present.size(), "topic") + " from cluster "
+                        + " would make " + Plural.of(present.size() - (left == null ? 0 : left.size()), "topic")
+                        + " from cluster "
                         + (sourceClusterId == null ? "(unknown)" : sourceClusterId) + " writable in cluster "
                         + destinationClusterId,
                 all);
@@ -226,6 +241,7 @@ public record PlanReport(
                     obstacles.stream().map(text -> "blocked: " + text).toList()));
         }
         notes.forEach(note -> facts.add("warning: " + note));
+        sets.ifPresent(one -> facts.addAll(one.preview()));
         facts.addAll(List.of(written(), transactions(), readiness(present, !waiting.isEmpty())));
         facts.addAll(screen.some(groups.stream()
                 .filter(group -> all || !SyncReason.isProblem(group.reason()))
@@ -290,6 +306,7 @@ public record PlanReport(
             details.add("unknown for " + Plural.of(total.unknown(), "partition"));
         }
         return loss.text()
+                + RecoveryPointReport.plusTruncation(recoveryPoint)
                 + (details.isEmpty() ? "" : " (" + String.join(", ", details) + ")")
                 + MoveFinding.uncounted(rows)
                 + (loss.reason() == null ? "" : "; there may be more: " + loss.reason());
@@ -304,9 +321,8 @@ public record PlanReport(
                     .orElse(
                             "stop the clients on the source, then run promote with the same options; it waits until the replication lag is zero");
         }
-        String failover = PlainFailover.ignoresProtection(assessed.config())
-                ? "add --consistent to this plan, and then run failover with the same options"
-                : "run failover with the same options, which cannot be undone";
+        String failover = "run failover with the same options, which cannot be undone"
+                + (left == null ? "" : ". It prints the choices for the topics that stay read-only");
         if (!(assessed.evidence().coverage() instanceof Evidence.Listed)) {
             return "if the source is lost, " + failover;
         }

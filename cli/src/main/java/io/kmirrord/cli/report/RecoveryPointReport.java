@@ -125,10 +125,7 @@ public record RecoveryPointReport(
     private static List<String> effects(RecoveryPoint point) {
         List<String> lines = new ArrayList<>();
         lines.add("recovery point: " + summary(point));
-        lines.add(
-                point.truncatedOffsets() == 0
-                        ? "no partition would be truncated"
-                        : "would salvage and truncate " + truncation(point));
+        lines.add(plannedTruncation(point));
         lines.add("would set or delete " + Plural.of(point.changedOffsets(), "group offset"));
         lines.add(
                 point.tornTransactions() == 0
@@ -150,14 +147,21 @@ public record RecoveryPointReport(
 
     /** Returns the notes of a failover that has reached the recovery point. */
     public static List<String> notes(String mirror, RecoveryPoint point) {
-        List<String> lines = new ArrayList<>();
-        lines.add(
-                point.truncatedOffsets() == 0
-                        ? "no partition was truncated, so there is no salvage"
-                        : "salvaged and truncated " + truncation(point) + "; run `mirrorctl salvage list " + mirror
-                                + "` to see the files");
-        lines.addAll(notCovered(point));
-        return lines;
+        return Stream.concat(Stream.of(salvaged(mirror, point)), notCovered(point).stream())
+                .toList();
+    }
+
+    static String plannedTruncation(RecoveryPoint point) {
+        return point.truncatedOffsets() == 0
+                ? "no partition would be truncated"
+                : "would salvage and truncate " + truncation(point);
+    }
+
+    static String salvaged(String mirror, RecoveryPoint point) {
+        return point.truncatedOffsets() == 0
+                ? "no partition was truncated, so there is no salvage"
+                : "salvaged and truncated " + truncation(point) + "; run `mirrorctl salvage list " + mirror
+                        + "` to see the files";
     }
 
     private static String truncation(RecoveryPoint point) {

@@ -10,7 +10,6 @@ import io.kmirrord.cli.report.SiteReport.Member;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Quantity;
 import io.kmirrord.statemachine.settings.Commands;
-import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import java.util.ArrayList;
@@ -112,7 +111,7 @@ record SiteText(SiteReport report, boolean all) {
         members.subList(0, shown)
                 .forEach(one -> table.row(
                         one.mirror(),
-                        one.consistent() ? "consistent" : "plain",
+                        one.consistent() || one.point().isPresent() ? "consistent" : "plain",
                         status(one),
                         one.loss().map(Figure::text).orElse("unknown")
                                 + RecoveryPointReport.plusTruncation(one.point().orElse(null))));
@@ -245,8 +244,8 @@ record SiteText(SiteReport report, boolean all) {
         List<String> lines = new ArrayList<>();
         List<Member> plain = having(one -> !one.consistent());
         if (report.consistent() && !plain.isEmpty()) {
-            lines.add("plain failover, because " + MirrorSettings.CONSISTENT
-                    + " is not enabled or no topic is replicating: " + names(plain));
+            lines.add("--consistent does not apply, because there is no journal or no topic is replicating: "
+                    + names(plain));
         }
         lines.addAll(grouped(
                 report.mirrors().stream()
@@ -326,7 +325,12 @@ record SiteText(SiteReport report, boolean all) {
         String move = report.drill()
                 ? "test on this cluster, and keep the applications on the source"
                 : "move the applications, and keep the source closed"
-                        + (done.stream().allMatch(Member::consistent) ? "" : ". " + PlainFailover.RECOVER_FIRST);
+                        + Stream.of(PlainFailover.RECOVER_FIRST, SetsReport.LOCAL_STATE)
+                                .filter(step -> done.stream()
+                                        .anyMatch(one -> one.result() instanceof ChangeReport change
+                                                && change.layout().next().contains(step)))
+                                .map(step -> ". " + step)
+                                .collect(Collectors.joining());
         return report.exitCode() == ExitCode.OK
                 ? move
                 : "resolve what is listed above, and repeat the command"

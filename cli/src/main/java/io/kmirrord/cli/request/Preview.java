@@ -21,8 +21,7 @@ public record Preview(
             Parameter.TOPICS,
             Parameter.flag(
                     Field.CONSISTENT,
-                    "Show the recovery points of failover --consistent instead: their age and extra loss, what they truncate, and the"
-                            + " transactions that a plain failover would tear. The source is not needed. The exit code is 3 if a topic has no recovery point, or one that needs --confirm-loss."),
+                    "Preview failover --consistent instead. The exit code is 3 if a topic has no recovery point, or one that needs --confirm-loss."),
             Failover.EXCLUDE,
             Parameter.ALL);
     public static final Syntax<Preview> PROMOTE =

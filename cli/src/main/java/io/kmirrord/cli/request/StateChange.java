@@ -1,18 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.request;
 
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.failover.DesiredStateRun;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.OffsetGapPlan;
+import io.kmirrord.cli.plan.SetChoices;
+import io.kmirrord.cli.plan.SetSelection;
 import io.kmirrord.cli.report.Report;
+import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statetopic.TopicPatterns;
+import java.util.Optional;
 
-/** A request to pause, resume, recover or stop topics. A plain failover is a stop. */
+/** A request to pause, resume, recover or stop topics. A failover is a stop. */
 public record StateChange(
-        DesiredStateVerb verb, ChangeMode mode, TopicPatterns topics, boolean degraded, OffsetGapPlan gap)
+        DesiredStateVerb verb,
+        ChangeMode mode,
+        TopicPatterns topics,
+        boolean degraded,
+        OffsetGapPlan gap,
+        SetChoices choices)
         implements Request<Report> {
     public static final Syntax<StateChange> PAUSE = syntax(DesiredStateVerb.PAUSE);
     public static final Syntax<StateChange> RESUME = syntax(DesiredStateVerb.RESUME);
@@ -24,6 +37,14 @@ public record StateChange(
                     Field.OFFSET_GAP,
                     "OFFSETS",
                     "Leave this many offsets unused in each partition, so that applications with offsets stored outside Kafka skip no new record: 1000 to 2000000000, or 0 for none. Default: the mirror's failover.offset.gap, or else derived from each topic's rate."),
+            Parameter.of(
+                    Field.CONFIRM_LOSS,
+                    "OFFSETS",
+                    "Accept an old recovery point, if its plan truncates at most this many offsets. What is replicated after the plan is salvaged and truncated too."),
+            Parameter.of(
+                    Field.ACCEPT,
+                    "RISK",
+                    "TORN_TRANSACTIONS opens the topics as they are, without a recovery point, and ends a rewind that is stuck."),
             Parameter.YES);
 
     private static Syntax<StateChange> syntax(DesiredStateVerb verb) {
@@ -42,11 +63,29 @@ public record StateChange(
                 given.mode(),
                 given.patterns(Field.TOPICS),
                 given.has(Field.DEGRADED),
-                given.parsed(Field.OFFSET_GAP, () -> OffsetGapPlan.parse(given.text(Field.OFFSET_GAP))));
+                given.parsed(Field.OFFSET_GAP, () -> OffsetGapPlan.parse(given.text(Field.OFFSET_GAP))),
+                new SetChoices(given.accepted(), confirmedLoss(given)));
+    }
+
+    static long confirmedLoss(Arguments given) {
+        Optional<Long> loss = given.number(Field.CONFIRM_LOSS);
+        if (loss.isPresent() && loss.get() < 0) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "Invalid value " + loss.get() + " for " + given.name(Field.CONFIRM_LOSS)
+                            + ". Accepted: 0 or more. Run `mirrorctl plan failover " + given.mirror()
+                            + Commands.topics(given.list(Field.TOPICS))
+                            + (given.has(Field.CONSISTENT) ? " --consistent" : "")
+                            + "` for the number.");
+        }
+        if (loss.isPresent() && given.accepted().contains(SetSelection.TORN)) {
+            throw CliError.CONTRADICTION.with(SetSelection.TORN, given.name(Field.CONFIRM_LOSS));
+        }
+        return loss.orElse(DaemonRequest.ScopedFailover.UNCONFIRMED);
     }
 
     @Override
     public Report run(Invocation call, LazyState state, Consent consent) {
-        return new DesiredStateRun(call, verb, topics, mode, !degraded, gap).carryOut(state.get(), consent);
+        return new DesiredStateRun(call, verb, topics, mode, !degraded, gap, choices).carryOut(state.get(), consent);
     }
 }

@@ -5,6 +5,7 @@ import io.kmirrord.cli.plan.CutDetails;
 import io.kmirrord.cli.plan.FromScratch;
 import io.kmirrord.cli.plan.StopDetails;
 import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.report.SetsReport;
 import io.kmirrord.statemachine.view.StartEffects;
 import io.kmirrord.statemachine.view.StartKey;
 import java.util.Set;
@@ -16,7 +17,7 @@ enum DetailKind {
     CODE,
     /** The value has only figures and the mirror's own topics. */
     OWN,
-    /** The value lists groups. */
+    /** The value can name any group or transactional id. */
     GROUPS,
     /** The value can name anything, but the key is fixed. */
     TEXT,
@@ -27,6 +28,10 @@ enum DetailKind {
         if (Set.of(CutDetails.RECORDS, FromScratch.LOGS, FromScratch.SPACE).contains(key)
                 || StartEffects.partition(key).filter(visible::showsName).isPresent()) {
             return OWN;
+        }
+        if (Set.of(SetsReport.NOT_COVERED, SetsReport.UNORDERED, ChangeReport.Shortfall.STILL_READ_ONLY.key())
+                .contains(key)) {
+            return GROUPS;
         }
         if (Set.of(StopDetails.ABORTED, StopDetails.MISSING, StopDetails.LOSS).contains(key)
                 || Stream.of(ChangeReport.Shortfall.values())

@@ -299,6 +299,7 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
             text.append(". To accept the old recovery point, set confirmLoss to ")
                     .append(sets.path("confirmLoss").asLong());
         }
-        return text + ". A plain failover remains available, but can tear transactions";
+        return text
+                + ". To open the topics as they are, which can tear transactions, set accept to TORN_TRANSACTIONS instead of consistent";
     }
 }

@@ -35,8 +35,8 @@ final class FailoverCommand extends DesiredStateCommand<Failover> {
 
     private int runSite(SiteSelection selection, Failover request, LazyState state) {
         StateChange stop = request.stop();
-        SiteRun.Options options =
-                new SiteRun.Options(stop.verb(), request.consistent().isPresent(), !stop.degraded(), stop.gap());
+        SiteRun.Options options = new SiteRun.Options(
+                stop.verb(), request.consistent().isPresent(), !stop.degraded(), stop.gap(), stop.choices());
         // A local failover is neither consistent nor a drill.
         boolean plain = !options.consistent() && stop.verb() == DesiredStateVerb.FAILOVER;
         LocalFailoverHint hint = new LocalFailoverHint("MIRROR", stop.topics(), stop.gap());

@@ -6,6 +6,7 @@ import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.operation.failover.SiteRun;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.OffsetGapPlan;
+import io.kmirrord.cli.plan.SetChoices;
 import io.kmirrord.cli.plan.SiteSelection;
 import io.kmirrord.cli.report.SiteReport;
 import io.kmirrord.cli.request.LazyState;
@@ -47,7 +48,7 @@ final class PlanCommand extends MirrorRequestVerb<Preview> {
     int run(Preview request, LazyState state) {
         if (site.isPresent()) {
             SiteRun.Options options = new SiteRun.Options(
-                    request.verb(), request.consistent().isPresent(), true, OffsetGapPlan.BY_SETTING);
+                    request.verb(), request.consistent().isPresent(), true, OffsetGapPlan.BY_SETTING, SetChoices.NONE);
             SiteReport plan = new SiteRun(invocation(), state.get(), site.get(), options).plan();
             state.get().warnings().stream().distinct().forEach(warning -> note("warning: " + warning));
             return show(plan);

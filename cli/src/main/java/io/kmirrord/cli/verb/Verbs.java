@@ -159,6 +159,7 @@ public final class Verbs {
                                         "failover",
                                         "Makes the topics writable immediately, without the source.",
                                         "Records that have not been replicated stay only on the source, and open transactions are aborted.",
+                                        "Topics with transactions are first rewound to a point at which every transaction is whole or absent. Without such a point they stay read-only, and the exit code is 7.",
                                         "On a terminal, prompts for confirmation unless --yes is given.",
                                         "Offline partitions stop automatically when they have a leader again.",
                                         "Several mirrors fail over concurrently after one prompt, which a script must confirm with --yes.")));

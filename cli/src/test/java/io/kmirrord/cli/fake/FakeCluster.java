@@ -24,12 +24,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -89,6 +91,7 @@ public final class FakeCluster {
 
     private final AtomicInteger ids = new AtomicInteger();
     private @Nullable String typed = "west";
+    private final Queue<String> turns = new ArrayDeque<>();
     private Duration typing = Duration.ZERO;
     private Instant now = Instant.ofEpochMilli(NOW_MS);
     private final InstantSource clock = () -> now;
@@ -107,6 +110,11 @@ public final class FakeCluster {
     /** Sets the input for every prompt, which is initially the mirror's name; null simulates no terminal. */
     public void type(@Nullable String answer) {
         typed = answer;
+    }
+
+    /** Sets the input for the next prompts. */
+    public void typeInTurn(String... answers) {
+        turns.addAll(List.of(answers));
     }
 
     /** Sets how long the operator takes at each subsequent prompt. */
@@ -172,7 +180,7 @@ public final class FakeCluster {
                 question -> {
                     err.write(width == Console.ENDLESS ? question : question + typed + "\n");
                     now = now.plus(typing);
-                    return Optional.ofNullable(typed);
+                    return Optional.ofNullable(turns.isEmpty() ? typed : turns.remove());
                 },
                 environment,
                 new Opener(),

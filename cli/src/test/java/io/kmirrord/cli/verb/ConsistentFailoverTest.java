@@ -243,7 +243,7 @@ final class ConsistentFailoverTest {
                     "nothing was changed: orders-1 lags",
                     "catch up",
                     "--exclude",
-                    "`mirrorctl failover west` remains available");
+                    "`mirrorctl failover west --accept TORN_TRANSACTIONS`");
         }
         assertThat(written(cluster, RecordValue.MirrorTopic.class)).isEmpty();
         assertThat(cluster.run("history", "west").out()).containsOnlyOnce("REJECTED (KM2040): orders-1 lags");
@@ -266,7 +266,8 @@ final class ConsistentFailoverTest {
                 plain,
                 plain.run("failover", "west", "--consistent"),
                 CliError.NO_RECOVERY_POINT,
-                "consistent.failover=true");
+                "no journal",
+                "without --consistent");
         refused(cluster, failover("--degraded"), CliError.CONTRADICTION, "--degraded");
         refused(cluster, failover("--no-wait"), CliError.CONTRADICTION, "--no-wait");
         assertThat(cluster.run("stop", "west", "--consistent").exitCode()).isEqualTo(ExitCode.USAGE);

@@ -113,23 +113,6 @@ final class DrillTest {
     }
 
     @Test
-    void afterAPartialDrillOfAConsistentMirrorOnlyItsTopicsFailOverPlainly() {
-        VerbFixture.upgradeDaemons(cluster, 0);
-        Map<String, String> config = Map.of("source.profile", "west", "consistent.failover", "true");
-        cluster.state.seed(new StateRecord(
-                new RecordKey.Mirror("west", view.revision("west") + 1, "daemon"),
-                new RecordValue.Mirror(config, PATTERNS, List.of(), PATTERNS, "west-id", 1, false, 1, 0)));
-        run(ExitCode.OK, "failover west --drill --topics users");
-        loseSource();
-        assertThat(run(ExitCode.OK, "end-drill west --yes").replaceAll("\\s+", " "))
-                .containsSubsequence(
-                        "`mirrorctl failover west --consistent --exclude users`",
-                        "`mirrorctl failover west --topics users`",
-                        "can be torn")
-                .doesNotContain("`mirrorctl failover west`");
-    }
-
-    @Test
     void aDrillEndsWithoutItsSource() {
         run(ExitCode.OK, "failover west --drill");
         assertThat(run(ExitCode.OK, "plan failover west")).contains("`mirrorctl end-drill west`");

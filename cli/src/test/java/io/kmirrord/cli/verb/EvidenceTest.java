@@ -251,7 +251,7 @@ final class EvidenceTest {
         assertLoss("plan failover west", "EXACT", 5_000);
         assertLoss("plan promote west", "EXACT", 5_000);
         assertThat(out("plan failover west"))
-                .contains("now: 5000 records", "stop them first if possible: users", "exactly-once")
+                .contains("now: 5000 records", "stop them first if possible: users")
                 .doesNotContain("at least", " 0 B");
     }
 

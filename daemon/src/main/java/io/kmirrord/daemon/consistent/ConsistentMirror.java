@@ -53,7 +53,9 @@ public final class ConsistentMirror implements AutoCloseable {
                                 "consistent failover",
                                 true,
                                 calls.parts().backoff(),
-                                new FailoverRequest(calls, parts.supervisor(), key, request)::run)));
+                                request.sets() == DaemonRequest.ScopedFailover.Sets.ALL_OR_NONE
+                                        ? new FailoverRequest(calls, parts.supervisor(), key, request)::run
+                                        : new SetsRequest(calls, parts.supervisor(), key, request)::run)));
     }
 
     /** Returns when a recovery point was last found; empty unless the mirror is recorded. */

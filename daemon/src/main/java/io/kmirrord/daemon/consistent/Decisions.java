@@ -14,7 +14,6 @@ import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.DestinationClient;
 import io.kmirrord.statemachine.codec.RecordSize;
-import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.OrderSetting;
 import io.kmirrord.statemachine.settings.Printable;
@@ -46,7 +45,11 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
     private static final Duration VALID = Duration.ofSeconds(15);
 
     /** @param decision empty if a set is blocked */
-    record Preview(RecoverySets sets, Optional<Decision> decision) {}
+    record Preview(List<RecoverySets.TopicSet> all, Optional<Decision> decision) {
+        RecoverySets sets() {
+            return RecoverySets.of(all);
+        }
+    }
 
     /**
      * Searches for the recovery points of topics that are not stopped, and changes nothing.
@@ -61,8 +64,7 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
     Survey survey(Scope scope, List<DesiredTopic> topics, Predicate<String> wanted, TailCache cache)
             throws NoRecoveryPoint {
         if (scope.settings().consistentWindowMs() == 0) {
-            throw new NoRecoveryPoint(
-                    RecoveryCause.NOT_ENABLED, "the mirror does not have " + MirrorSettings.CONSISTENT + "=true");
+            throw new NoRecoveryPoint(RecoveryCause.NOT_ENABLED, "the mirror has no journal");
         }
         try (DestinationClient destination = open()) {
             LocalLogs logs = new LocalLogs(scope, topics, journal, limits, destination.client(), cache);
@@ -116,7 +118,7 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
         Map<String, Set<String>> topicsByGroup = decision.offsets().stream()
                 .collect(Collectors.groupingBy(
                         Decision.Offset::group, Collectors.mapping(Decision.Offset::topic, Collectors.toSet())));
-        RecoverySets sets = survey.sets(
+        List<RecoverySets.TopicSet> sets = survey.sets(
                 (point, set) -> GroupReset.obstacle(activeIn(point, set, changes.active(), topicsByGroup))
                         .map(text -> new RecoveryProblem(RecoveryCause.ACTIVE_GROUP, text)),
                 explain);
@@ -133,7 +135,7 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
                                 changes.count(),
                                 Stream.concat(unordered(scope, decision).stream(), unknown.stream())
                                         .toList()))
-                        .filter(all -> sets.blocked().isEmpty()));
+                        .filter(all -> sets.stream().noneMatch(set -> set.status() == RecoverySets.Status.BLOCKED)));
     }
 
     /** Returns the active groups that use a set. One without an offset in the plan counts for every set of the point. */
@@ -145,6 +147,15 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
                                 .map(topics -> !Collections.disjoint(topics, set.topics()))
                                 .orElseGet(() -> point.plan().groups().contains(group)))
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns the decision of a survey's points, with sets that open independently of each other. */
+    Decision bySet(Decision decision, Survey survey) {
+        try (DestinationClient destination = open()) {
+            return OffsetCeilings.read(survey, journal, destination.client())
+                    .apply(decision)
+                    .inParts(survey.parts(decision));
+        }
     }
 
     /**

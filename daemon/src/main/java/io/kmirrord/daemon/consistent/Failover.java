@@ -18,19 +18,24 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out a stored decision: it stops the topics with their rewinds, waits for every partition, sets the group offsets, and
- * only then lets the partitions open. Each step follows from the state topic, so any coordinator can take the next one. Blocks.
+ * Carries out a stored decision: it stops the topics with their rewinds, waits for every partition of a part, sets its group offsets,
+ * and only then lets it open. Each step follows from the state topic, so any coordinator can take the next one. Blocks.
  */
 record Failover(MirrorState state, GroupReset groups, Decision decision) {
     /** The result of a step. */
@@ -115,17 +120,64 @@ record Failover(MirrorState state, GroupReset groups, Decision decision) {
             state.write(records(waiting, gap, rewind -> rewind));
             return new Waiting("the offset gap is being changed");
         }
-        // Once a topic is open, applications may have moved the offsets, which were set before.
-        if (waiting.size() == following.size()) {
-            Optional<String> missing = unprepared(scope, waiting).or(() -> groups.apply(decision.without(lost), scope));
-            if (missing.isPresent()) {
-                return new Waiting(missing.get());
+        return open(scope, following, gap);
+    }
+
+    /** Opens the parts whose partitions are truncated and whose group offsets are set. */
+    private Progress open(Scope scope, List<DesiredTopic> following, ToLongFunction<DesiredTopic> gap) {
+        Map<String, DesiredTopic> byName =
+                following.stream().collect(Collectors.toMap(DesiredTopic::topic, topic -> topic));
+        List<Decision.Part> opening = new ArrayList<>();
+        List<Decision.Part> prepared = new ArrayList<>();
+        List<String> reasons = new ArrayList<>();
+        for (Decision.Part part : decision.sets()) {
+            List<DesiredTopic> own = topics(part, byName);
+            if (own.stream().allMatch(Failover::isWaiting)) {
+                unprepared(scope, own).ifPresentOrElse(reasons::add, () -> prepared.add(part));
+            } else {
+                // Once a topic is open, applications may have moved the offsets, which were set before.
+                opening.add(part);
             }
         }
-        // An abandoned failover opens without its rewinds, so that no later command mistakes it for a consistent one.
-        state.write(records(waiting, gap, rewind -> lost.isEmpty() ? rewind.opened() : null));
+        prepared.removeIf(part -> topics(part, byName).isEmpty());
+        if (!prepared.isEmpty() && decision.sets().size() > 1) {
+            Set<String> active = groups.changes(only(prepared, byName), scope).active();
+            GroupReset.obstacle(active).ifPresent(reasons::add);
+            prepared.removeIf(part -> !Collections.disjoint(part.groups(), active));
+        }
+        if (!prepared.isEmpty()) {
+            groups.apply(only(prepared, byName), scope).ifPresentOrElse(reasons::add, () -> opening.addAll(prepared));
+        }
+        List<StateRecord> records = new ArrayList<>();
+        for (Decision.Part part : opening) {
+            // An abandoned part opens without its rewinds, so that no later command mistakes it for a consistent one.
+            boolean whole = byName.keySet().containsAll(part.topics());
+            records.addAll(records(
+                    topics(part, byName).stream().filter(Failover::isWaiting).toList(),
+                    gap,
+                    rewind -> whole ? rewind.opened() : null));
+        }
+        if (records.isEmpty()) {
+            return new Waiting(reasons.getFirst());
+        }
+        state.write(records);
         // The next step reads it back: a concurrent revision can win over this one.
         return new Waiting("the partitions are opening");
+    }
+
+    private static List<DesiredTopic> topics(Decision.Part part, Map<String, DesiredTopic> following) {
+        return part.topics().stream()
+                .flatMap(name -> Stream.ofNullable(following.get(name)))
+                .toList();
+    }
+
+    private Decision only(List<Decision.Part> parts, Map<String, DesiredTopic> following) {
+        return decision.only(
+                parts.stream()
+                        .flatMap(part -> part.topics().stream())
+                        .filter(following::containsKey)
+                        .collect(Collectors.toSet()),
+                parts.stream().flatMap(part -> part.groups().stream()).collect(Collectors.toSet()));
     }
 
     private Optional<String> unprepared(Scope scope, List<DesiredTopic> topics) {

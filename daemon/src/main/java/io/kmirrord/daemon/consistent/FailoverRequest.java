@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** Serves one request for a consistent failover or its preview. Confined to the thread of the {@link Supervisor}; blocks. */
+/** Serves one request for a failover of all sets or none, or for its preview. Confined to the thread of the {@link Supervisor}; blocks. */
 final class FailoverRequest {
     /** Time reserved for writing the outcome before the request expires. */
     private static final long MARGIN_MS = 1_000;
@@ -38,7 +38,7 @@ final class FailoverRequest {
     /** How long an unreadable destination is retried before the request is rejected. */
     private static final long PATIENCE_MS = 20_000;
 
-    private static final Duration RETRY = Duration.ofMillis(500);
+    static final Duration RETRY = Duration.ofMillis(500);
 
     private final MirrorCalls calls;
     private final Supervisor supervisor;
@@ -79,7 +79,7 @@ final class FailoverRequest {
             waitsFor = String.valueOf(e.getMessage());
             pause = RETRY;
         }
-        if (isLate() || (!started && calls.nowMs() >= patientUntilMs)) {
+        if (isLate(calls, request) || (!started && calls.nowMs() >= patientUntilMs)) {
             return giveUp(RecoveryCause.DESTINATION_NOT_READY, waitsFor);
         }
         return pause;
@@ -96,8 +96,18 @@ final class FailoverRequest {
         return null;
     }
 
-    private boolean isLate() {
+    static boolean isLate(MirrorCalls calls, ScopedFailover request) {
         return calls.nowMs() >= request.expiresMs() - MARGIN_MS;
+    }
+
+    /** Checks that the command still waits, before a decision is stored. */
+    static void requirePending(MirrorCalls calls, RecordKey.Request key, ScopedFailover request)
+            throws NoRecoveryPoint {
+        if (isLate(calls, request)
+                || calls.state().readOwn(view -> view.get(key)).isEmpty()) {
+            throw new NoRecoveryPoint(
+                    RecoveryCause.TIMED_OUT, "the request expired or was withdrawn during the planning");
+        }
     }
 
     /** Returns the condition that the failover waits for; empty once the request has its outcome. */
@@ -129,7 +139,7 @@ final class FailoverRequest {
 
     /** Returns the failover to carry out; empty if the request has its outcome without one. */
     private Optional<Failover> begin(Scope scope) throws NoRecoveryPoint {
-        Predicate<String> wanted = wanted();
+        Predicate<String> wanted = wanted(request);
         List<DesiredTopic> selected = scope.topics().values().stream()
                 .filter(topic -> wanted.test(topic.topic()))
                 .toList();
@@ -166,10 +176,7 @@ final class FailoverRequest {
             details.putAll(decision.point().details());
             return done(details);
         }
-        if (isLate() || !calls.state().readOwn(view -> view.get(key)).isPresent()) {
-            throw new NoRecoveryPoint(
-                    RecoveryCause.TIMED_OUT, "the request expired or was withdrawn during the planning");
-        }
+        requirePending(calls, key, request);
         Decision stored = supervisor.decisions.store(decision);
         started = true;
         return Optional.of(supervisor.start(stored));
@@ -203,7 +210,7 @@ final class FailoverRequest {
         }
     }
 
-    private Predicate<String> wanted() throws NoRecoveryPoint {
+    static Predicate<String> wanted(ScopedFailover request) throws NoRecoveryPoint {
         try {
             TopicPatterns patterns = TopicPatterns.parse(request.topics());
             TopicPatterns excludes = TopicPatterns.parse(request.excludes());

@@ -18,8 +18,12 @@ import io.kmirrord.daemon.sync.groups.GroupOffsets;
 import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.daemon.sync.groups.OffsetParts;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.settings.NameList;
+import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -106,7 +110,30 @@ record GroupReset(
             throw new NoAnswerException(
                     "the offsets of group '" + group + "' cannot be read on the destination: " + why);
         });
-        return compare(decision, synced, active, present);
+        Changes changes = compare(decision, synced, active, present);
+        lower(decision, scope, present, changes);
+        return changes;
+    }
+
+    /** Applies the ceilings, except to a group that has read what clients wrote after the stop: it runs on the destination. */
+    private static void lower(Decision decision, Scope scope, GroupOffsets present, Changes changes) {
+        for (Decision.Offset ceiling : decision.ceilings()) {
+            TopicPartition partition = new TopicPartition(ceiling.topic(), ceiling.partition());
+            CommittedOffset now =
+                    present.offsets().getOrDefault(ceiling.group(), Map.of()).get(partition);
+            DesiredTopic topic = scope.topics().get(ceiling.topic());
+            Recorded state = scope.states().get(partition);
+            if (now != null
+                    && now.offset() > ceiling.offset()
+                    && topic != null
+                    && topic.state() == Desired.STOPPED
+                    && state != null
+                    && (state.state() != StateName.STOPPED || now.offset() <= state.openedAt())) {
+                changes.commits()
+                        .computeIfAbsent(ceiling.group(), group -> new HashMap<>())
+                        .put(partition, new OffsetAndMetadata(ceiling.offset(), ceiling.metadata()));
+            }
+        }
     }
 
     private static Changes compare(Decision decision, GroupScope synced, Set<String> active, GroupOffsets present) {

@@ -28,7 +28,9 @@ import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +60,8 @@ final class Supervisor implements AutoCloseable {
     /** Keeps slow searches from loading the brokers, and from delaying a request. */
     private static final int PAUSE_PER_SEARCH = 9;
 
+    private static final int MOST_FAILOVERS = 8;
+
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
     final Decisions decisions;
@@ -83,7 +87,8 @@ final class Supervisor implements AutoCloseable {
     /** The last search started while the source was not being recorded, so it could not let a partition pass a gap. */
     private boolean outdated;
 
-    private @Nullable Failover failover;
+    /** The latest failovers. Those of different topics can be unfinished at the same time. */
+    private final Deque<Failover> failovers = new ArrayDeque<>();
 
     Supervisor(MirrorCalls calls, Clients clients, Runnable discoverSoon) {
         this.calls = calls;
@@ -120,9 +125,9 @@ final class Supervisor implements AutoCloseable {
         if (scope.topics().values().stream().anyMatch(Failover::isWaiting)) {
             // Further rounds would eventually push the decision out of the journal.
             Optional.ofNullable(recorder).ifPresent(Recorder::close);
-            Failover.Progress progress = advance(scope);
+            advance(scope);
             stopRecorder();
-            return progress instanceof Failover.Waiting ? BUSY : IDLE;
+            return BUSY;
         }
         if (scope.isRecorded()) {
             keepReady(scope);
@@ -137,29 +142,35 @@ final class Supervisor implements AutoCloseable {
     Failover start(Decision decision) {
         LOG.info("mirror {}: consistent failover to {}", calls.mirror(), decision.point());
         Failover started = decisions.failover(decision);
-        failover = started;
+        failovers.addFirst(started);
+        if (failovers.size() > MOST_FAILOVERS) {
+            failovers.removeLast();
+        }
         return started;
     }
 
     /** Returns the failover by which a topic was stopped; empty if the journal no longer has its decision. */
     Optional<Failover> failoverOf(DesiredTopic topic) {
-        Failover known = failover;
-        return known != null && Failover.follows(topic, known.decision())
-                ? Optional.of(known)
-                : decisions.of(topic).map(this::start);
+        return failovers.stream()
+                .filter(known -> Failover.follows(topic, known.decision()))
+                .findFirst()
+                .or(() -> decisions.of(topic).map(this::start));
     }
 
-    private Failover.Progress advance(Scope scope) {
-        DesiredTopic topic = scope.topics().values().stream()
-                .filter(Failover::isWaiting)
-                .findFirst()
-                .orElseThrow();
-        return failoverOf(topic).orElseThrow(() -> lostDecision(topic)).advance(scope);
+    private void advance(Scope scope) {
+        List<Failover> advanced = new ArrayList<>();
+        for (DesiredTopic topic : scope.topics().values()) {
+            if (Failover.isWaiting(topic)
+                    && advanced.stream().noneMatch(one -> Failover.follows(topic, one.decision()))) {
+                advanced.add(failoverOf(topic).orElseThrow(() -> lostDecision(topic)));
+                advanced.getLast().advance(scope);
+            }
+        }
     }
 
     static NoAnswerException lostDecision(DesiredTopic topic) {
         return new NoAnswerException("the journal has lost the plan for topic '" + topic.topic()
-                + "', so its group offsets cannot be set; only a plain failover can open it");
+                + "', so its group offsets cannot be set; only --accept TORN_TRANSACTIONS can open it");
     }
 
     private void keepReady(Scope scope) {

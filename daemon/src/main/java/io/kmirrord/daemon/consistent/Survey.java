@@ -10,8 +10,6 @@ import io.kmirrord.daemon.consistent.plan.Round;
 import io.kmirrord.daemon.consistent.plan.Span;
 import io.kmirrord.daemon.consistent.plan.Verdict;
 import io.kmirrord.statemachine.Rewind;
-import io.kmirrord.statemachine.settings.NameList;
-import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import io.kmirrord.statemachine.view.RecoveryProblem;
 import io.kmirrord.statemachine.view.RecoverySets;
@@ -25,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -46,8 +44,6 @@ record Survey(
         Set<String> preparing,
         Optional<Outline> newest,
         Contents contents) {
-    private static final int MOST_LINES = 40;
-
     List<Verdict.Point> points() {
         return verdicts.stream()
                 .filter(Verdict.Point.class::isInstance)
@@ -96,6 +92,20 @@ record Survey(
                 decided, offsets, groups, Set.copyOf(newest.orElseThrow().base().localGroups()), summary(), expiresMs);
     }
 
+    /** Returns the sets of a decision, each with the groups that must have no members before it opens. */
+    List<Decision.Part> parts(Decision decision) {
+        Map<String, Set<String>> readers = decision.offsets().stream()
+                .collect(Collectors.groupingBy(
+                        Decision.Offset::topic, Collectors.mapping(Decision.Offset::group, Collectors.toSet())));
+        List<Decision.Part> parts = new ArrayList<>();
+        points().forEach(point -> point.sets().forEach(set -> {
+            Set<String> groups = new HashSet<>(set.groups());
+            set.topics().forEach(topic -> groups.addAll(readers.getOrDefault(topic, Set.of())));
+            parts.add(new Decision.Part(set.topics(), groups));
+        }));
+        return parts;
+    }
+
     /** Returns the ranges that the points truncate. */
     Map<TopicPartition, Offers.Range> truncations() {
         Map<TopicPartition, Offers.Range> all = new HashMap<>();
@@ -113,27 +123,17 @@ record Survey(
     }
 
     private RecoveryPoint summary() {
-        List<RecoveryPoint> all =
-                points().stream().map(point -> point.plan().point()).toList();
-        Stream<String> deleted = points().stream()
-                .flatMap(point -> point.deleted().stream())
-                .sorted()
-                .map(topic -> "topic " + topic + ", which was deleted on the source and opens as it is");
-        return new RecoveryPoint(
-                all.stream().mapToLong(RecoveryPoint::atMs).min().orElseThrow(),
-                all.stream().mapToLong(RecoveryPoint::extraLossMs).max().orElseThrow(),
-                all.stream().mapToLong(RecoveryPoint::undoneTransactions).sum(),
-                all.stream().mapToLong(RecoveryPoint::truncatedPartitions).sum(),
-                all.stream().mapToLong(RecoveryPoint::truncatedOffsets).sum(),
-                all.stream().mapToLong(RecoveryPoint::tornTransactions).sum(),
-                some(all.stream().flatMap(point -> point.torn().stream())),
-                0,
-                some(Stream.concat(deleted, all.stream().flatMap(point -> point.notCovered().stream()))));
-    }
-
-    private static List<String> some(Stream<String> lines) {
-        List<String> all = lines.distinct().map(Printable::line).toList();
-        return NameList.first(all, MOST_LINES).lines();
+        return RecoveryPoint.total(points().stream()
+                .map(point -> point.plan()
+                        .point()
+                        .changing(
+                                0,
+                                point.deleted().stream()
+                                        .sorted()
+                                        .map(topic -> "topic " + topic
+                                                + ", which was deleted on the source and opens as it is")
+                                        .toList()))
+                .toList());
     }
 
     /**
@@ -142,7 +142,7 @@ record Survey(
      * @param obstacle returns why a set cannot fail over although it has a point
      * @param explain adds to a reason
      */
-    RecoverySets sets(
+    List<RecoverySets.TopicSet> sets(
             BiFunction<Verdict.Point, Links.TopicSet, Optional<RecoveryProblem>> obstacle,
             UnaryOperator<String> explain) {
         List<RecoverySets.TopicSet> sets = new ArrayList<>();
@@ -171,7 +171,7 @@ record Survey(
                 sets.add(described(point, new Links.TopicSet(unlinked, List.of(), false), truncated, explain));
             }
         }
-        return RecoverySets.of(sets);
+        return sets;
     }
 
     private static RecoverySets.TopicSet described(

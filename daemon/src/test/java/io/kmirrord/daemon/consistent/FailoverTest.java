@@ -36,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,7 +51,7 @@ class FailoverTest {
     private final FakeStateTopic topic = new FakeStateTopic();
     private final States states = new States(topic);
     private final FakeGroups groups = new FakeGroups();
-    private final Decision decision = new Decision(
+    private Decision decision = new Decision(
             TOPICS.stream()
                     .collect(Collectors.toMap(
                             name -> name,
@@ -201,6 +202,65 @@ class FailoverTest {
         groups.kind("app", GroupList.Kind.ACTIVE);
         assertThat(step().toString()).contains("active members on the destination: app");
         assertThat(open()).isEmpty();
+    }
+
+    private void divide() {
+        decision = decision.inParts(List.of(
+                new Decision.Part(List.of("a", "b"), Set.of("app")), new Decision.Part(List.of("c"), Set.of())));
+    }
+
+    @Test
+    void aPartOpensWhileAnotherIsStuck() {
+        divide();
+        step();
+        rewound("a");
+        rewound("c");
+        step();
+        assertThat(open()).containsExactly("c");
+        assertThat(step()).isEqualTo(new Failover.Waiting("partitions are not truncated yet: b-0"));
+
+        states.desired("m", "b", id("b"), 1, 5, Desired.STOPPED);
+        step();
+        step();
+        assertThat(step()).isEqualTo(new Failover.Abandoned(List.of("a", "b")));
+        assertThat(open()).containsExactly("c");
+    }
+
+    @Test
+    void aGroupWithMembersHoldsOnlyItsOwnPart() {
+        divide();
+        step();
+        TOPICS.forEach(this::rewound);
+        groups.kind("app", GroupList.Kind.ACTIVE);
+        step();
+        assertThat(open()).containsExactly("c");
+        assertThat(step().toString()).contains("active members on the destination: app");
+    }
+
+    @Test
+    void aGroupReturnsToThePointInAStoppedTopicOutsideTheSets() {
+        Stream.of("d", "e").forEach(name -> {
+            states.desired("m", name, id(name), 1, 0, name.equals("d") ? Desired.STOPPED : Desired.MIRRORING);
+            rewound(name);
+            groups.commit("forwarder", new TopicPartition(name, 0), new CommittedOffset(30, -1, ""));
+        });
+        decision = new OffsetCeilings(List.of(
+                        new Decision.Offset("forwarder", "d", 0, 20, ""),
+                        new Decision.Offset("forwarder", "e", 0, 20, ""),
+                        new Decision.Offset("unsynced", "a", 0, 3, ""),
+                        new Decision.Offset("app", "a", 0, 45, "")))
+                .apply(decision);
+        step();
+        TOPICS.forEach(this::rewound);
+        step();
+        step();
+        assertThat(open()).isEqualTo(TOPICS);
+        assertThat(groups.committed("forwarder", new TopicPartition("d", 0)))
+                .isEqualTo(new CommittedOffset(20, -1, ""));
+        assertThat(groups.committed("forwarder", new TopicPartition("e", 0)))
+                .isEqualTo(new CommittedOffset(30, -1, ""));
+        assertThat(groups.committed("unsynced", A)).isEqualTo(new CommittedOffset(3, -1, ""));
+        assertThat(groups.committed("app", A)).isEqualTo(new CommittedOffset(40, -1, "stream time"));
     }
 
     @Test

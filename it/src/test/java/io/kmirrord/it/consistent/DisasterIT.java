@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Kills the source under both applications, and checks them after {@code failover --consistent}. {@code -Dconsistent.rounds=5} and
+ * Kills the source under both applications, and checks them after the default failover or {@code --consistent}. {@code -Dconsistent.rounds=5} and
  * {@code -Dconsistent.seed=100} select consecutive seeds, {@code -Dconsistent.where=replicas=3,cleaner=true} skips those without
  * these factors, and {@code -Dconsistent.verbose=true} prints the history of correct rounds too.
  */

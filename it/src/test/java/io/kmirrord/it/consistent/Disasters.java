@@ -55,7 +55,7 @@ abstract class Disasters {
 
     void play(Scenario scenario, Optional<Scenario> next) {
         try {
-            Outcome outcome = Round.play(testbed, scenario, Mode.selected(), next);
+            Outcome outcome = Round.play(testbed, scenario, Mode.selected(scenario), next);
             tally.add(outcome.failover());
             assertThat(outcome.result()).as(outcome::toString).isEqualTo(Outcome.Result.CORRECT);
         } catch (RuntimeException | AssertionError e) {

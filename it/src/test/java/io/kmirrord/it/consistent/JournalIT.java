@@ -255,7 +255,7 @@ final class JournalIT {
             assertThat(succeeds("failover", app.name, "--consistent", "--yes", "--topics", "late-in,late-left")
                             .out())
                     .contains("output topic late-right");
-            succeeds("failover", app.name, "--yes");
+            succeeds("failover", app.name, "--yes", "--accept", "TORN_TRANSACTIONS");
             assertThat(List.of(app.committed("left"), app.committed("right"))).containsExactly(6, 3);
         }
     }
@@ -301,7 +301,7 @@ final class JournalIT {
             assertThat(refused.err()).contains(reason, "Upgrade kmirrord");
             assertThat(site.offsets().of(topics)).isEqualTo(before);
 
-            succeeds("failover", app.name, "--yes");
+            succeeds("failover", app.name, "--yes", "--accept", "TORN_TRANSACTIONS");
             assertThat(List.of(app.committed("left"), app.committed("right"))).containsOnly(5);
         }
     }

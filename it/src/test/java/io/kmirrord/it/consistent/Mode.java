@@ -4,6 +4,7 @@ package io.kmirrord.it.consistent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.MirrorFixture;
 import java.io.IOException;
@@ -18,7 +19,11 @@ import java.util.stream.Stream;
 
 /** The kind of failover under test. */
 enum Mode {
+    /** With the consent to torn transactions. */
     PLAIN,
+    /** Without any setting or option. */
+    DEFAULT,
+    /** With {@code consistent.failover=true} and {@code --consistent}. */
     CONSISTENT;
 
     /** The exit code of a command that found no recovery point and changed nothing. */
@@ -29,6 +34,11 @@ enum Mode {
         return Boolean.getBoolean("consistent.plain") ? PLAIN : CONSISTENT;
     }
 
+    /** Returns the mode of a round. Those with an even seed use the defaults. */
+    static Mode selected(Scenario scenario) {
+        return selected() == CONSISTENT && scenario.seed() % 2 == 0 ? DEFAULT : selected();
+    }
+
     Response plan(MirrorFixture fixture) {
         return run(fixture, "plan", "failover", fixture.mirror());
     }
@@ -37,6 +47,9 @@ enum Mode {
     boolean hasRecoveryPoint(MirrorFixture fixture) {
         List<String> arguments = arguments("plan", "failover", fixture.mirror());
         Console console = Console.at(fixture.destination(), arguments.toArray(String[]::new));
+        if (this == DEFAULT) {
+            return console.out().contains("\"extraLossMs\"") && !console.out().contains("\"left\" : [");
+        }
         return !console.err().contains("KM5005")
                 && !response(arguments, console, Duration.ZERO).refused();
     }
@@ -60,7 +73,12 @@ enum Mode {
 
     private List<String> arguments(String... command) {
         List<String> arguments = new ArrayList<>(List.of(command));
-        arguments.addAll(this == CONSISTENT ? List.of("--consistent", "-o", "json") : List.of("-o", "json"));
+        arguments.addAll(List.of("-o", "json"));
+        if (this == CONSISTENT) {
+            arguments.add("--consistent");
+        } else if (this == PLAIN && command[0].equals("failover")) {
+            arguments.addAll(List.of("--accept", "TORN_TRANSACTIONS"));
+        }
         return arguments;
     }
 
@@ -74,8 +92,13 @@ enum Mode {
     private Response response(List<String> arguments, Console console, Duration elapsed) {
         assertThat(console.exitCode())
                 .as("exit code of %s%n%s%n%s", arguments, console.out(), console.err())
-                .isIn(this == CONSISTENT ? List.of(0, REFUSED) : List.of(0));
-        if (this == PLAIN || console.exitCode() == REFUSED) {
+                .isIn(
+                        switch (this) {
+                            case PLAIN -> List.of(0);
+                            case DEFAULT -> List.of(0, ExitCode.PARTIAL);
+                            case CONSISTENT -> List.of(0, REFUSED);
+                        });
+        if (this == PLAIN || console.exitCode() != 0) {
             return new Response(console, elapsed, OptionalLong.empty(), false);
         }
         try {
@@ -99,7 +122,8 @@ enum Mode {
      * @param confirmed whether it needed {@code --confirm-loss}
      */
     record Response(Console console, Duration elapsed, OptionalLong extraLossMs, boolean confirmed) {
-        private static final Pattern ADVICE = Pattern.compile("run `mirrorctl (failover \\S+ --consistent [^`]+)`");
+        private static final Pattern ADVICE =
+                Pattern.compile("run `mirrorctl (failover \\S+ --(consistent|yes --confirm-loss) [^`]+)`");
 
         /** Returns the arguments of the consistent failover that a rejection recommends. */
         Optional<List<String>> advice() {
@@ -111,7 +135,7 @@ enum Mode {
         }
 
         boolean refused() {
-            return console.exitCode() == REFUSED;
+            return console.exitCode() != 0;
         }
 
         /** Returns everything that the command printed, on one line. */

@@ -67,7 +67,7 @@ final class OrderIT {
                     .filter(topic -> !topic.equals(topics.get(lagging)))
                     .toList());
             links.cutAll();
-            assertThat(mirrorctl("failover", name, "--dry-run")).contains("does not apply consistent.failover.order");
+            assertThat(mirrorctl("failover", name, "--dry-run")).contains("would salvage and truncate");
             assertThat(mirrorctl("plan", "failover", name, "--consistent", "--exclude", topics.get(lagging)))
                     .contains("no part of this failover: " + topics.get(lagging));
 

@@ -99,11 +99,11 @@ final class Testbed implements AutoCloseable {
                 (source, site) -> {
                     Names names = new Names("round" + NUMBERS.incrementAndGet());
                     Map<String, String> settings = new HashMap<>(Map.of("groups.include", names.pattern()));
-                    if (mode == Mode.CONSISTENT) {
-                        settings.put("consistent.failover", "true");
-                        if (scenario.hasShortWindow()) {
-                            settings.put("consistent.failover.window.ms", Long.toString(SHORT_WINDOW.toMillis()));
-                        }
+                    if (mode != Mode.DEFAULT) {
+                        settings.put("consistent.failover", Boolean.toString(mode == Mode.CONSISTENT));
+                    }
+                    if (mode != Mode.PLAIN && scenario.hasShortWindow()) {
+                        settings.put("consistent.failover.window.ms", Long.toString(SHORT_WINDOW.toMillis()));
                     }
                     if (scenario.roundTripMs() > 0
                             || scenario.has(Scenario.Event.SLOW_LINK)

@@ -133,12 +133,11 @@ final class ConsistentSiteIT {
             sites.west().cluster().node(3).stop();
             sites.east().cluster().node(1).kill();
 
-            assertThat(sites.run(ExitCode.OK, "west end-drill ledger --yes"))
-                    .contains("failover ledger", "without --consistent");
+            assertThat(sites.run(ExitCode.OK, "west end-drill ledger --yes")).contains("failover ledger`");
             sites.run(ExitCode.OK, "west end-drill jobs --yes");
-            String plain = "`mirrorctl --cluster west failover stock --topics parts`";
+            String plain = "`mirrorctl --cluster west failover stock --topics parts --accept TORN_TRANSACTIONS`";
             assertThat(sites.run(ExitCode.OK, "west end-drill stock --yes"))
-                    .containsIgnoringWhitespaces("failover stock --consistent --exclude parts`", plain);
+                    .containsIgnoringWhitespaces("failover stock`");
             sites.run(ExitCode.OK, "west failover bank --consistent --confirm-loss 2 --yes");
             assertThat(sites.run(ExitCode.PARTIAL, "west failover --source east --consistent --yes"))
                     .containsPattern("ledger +consistent +FAILED")
@@ -146,8 +145,8 @@ final class ConsistentSiteIT {
                     .containsIgnoringWhitespaces("still read-only: parts", plain)
                     .containsPattern("jobs +plain +done");
             sites.run(ExitCode.OK, "west failover stock --consistent --exclude parts --yes");
-            sites.run(ExitCode.OK, "west failover stock --topics parts --yes");
-            sites.run(ExitCode.OK, "west failover ledger --yes");
+            sites.run(ExitCode.OK, "west failover stock --topics parts --accept TORN_TRANSACTIONS --yes");
+            sites.run(ExitCode.OK, "west failover ledger --accept TORN_TRANSACTIONS --yes");
             sites.run(ExitCode.OK, "west failover --source east --consistent --yes");
             assertThat(standby.start("workers", JOBS)).isOne();
         }

@@ -88,7 +88,7 @@ class RewindScaleIT {
         requireLmo(fixture, BATCHES + 1);
 
         mirror(fixture);
-        double plain = seconds(fixture, "failover", "--yes");
+        double plain = seconds(fixture, "failover", "--yes", "--accept", "TORN_TRANSACTIONS");
         requireLmo(fixture, BATCHES + 2);
         System.out.printf(
                 Locale.ROOT,

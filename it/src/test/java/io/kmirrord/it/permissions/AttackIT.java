@@ -292,7 +292,7 @@ class AttackIT {
         Records.write(source, TOPIC, 1, 10);
         assertThat(Poll.until(SOON, () -> end(TOPIC) == 20)).as(here::log).isTrue();
         assertThat(succeeds("list").out()).contains("west");
-        succeeds("failover", "west");
+        succeeds("failover", "west", "--accept", "TORN_TRANSACTIONS");
 
         assertThat(end(VICTIM)).isEqualTo(OWN_RECORDS);
         assertThat(end(SALARIES)).isEqualTo(OWN_RECORDS);

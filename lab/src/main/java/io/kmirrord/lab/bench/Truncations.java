@@ -186,7 +186,10 @@ final class Truncations implements Benchmark {
 
             pair.change(east, "start west --topics " + topic + "," + PAUSED);
             wide.awaitEnds(east.admin(), end + 2);
-            observe(PLAIN, () -> pair.change(east, "failover west --yes"), () -> requireCommitted(end, 1));
+            observe(
+                    PLAIN,
+                    () -> pair.change(east, "failover west --yes --accept TORN_TRANSACTIONS"),
+                    () -> requireCommitted(end, 1));
         }
 
         /** Returns the end offset of every partition afterwards. */
@@ -199,7 +202,7 @@ final class Truncations implements Benchmark {
             wide.awaitEnds(west.admin(), common);
             pair.change(west, "pause east --topics " + topic);
             wide.write(east.cluster(), "tail", TAIL_RECORDS);
-            pair.change(west, "failover east --yes");
+            pair.change(west, "failover east --yes --accept TORN_TRANSACTIONS");
             wide.write(west.cluster(), "kept", 1);
             // The mark and the kept record.
             long end = common + 2;

@@ -102,6 +102,7 @@ final class AddedComponents {
             new Added(DaemonRequest.PromotionCheck.class, "assessed", false),
             new Added(DaemonRequest.ScopedFailover.class, "offsetGap", DaemonRequest.ScopedFailover.SAME_GAP),
             new Added(DaemonRequest.ScopedFailover.class, "smallerGaps", Map.of()),
+            new Added(DaemonRequest.ScopedFailover.class, "sets", DaemonRequest.ScopedFailover.Sets.ALL_OR_NONE),
             new Added(RecordValue.AclSync.class, "vanishedMs", Map.of()),
             new Added(RecordValue.GroupSync.class, "cutsOwed", List.of()),
             new Added(RecordValue.GroupSync.class, "ownPlaces", List.of()),

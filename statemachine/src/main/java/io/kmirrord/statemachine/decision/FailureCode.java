@@ -115,7 +115,7 @@ public enum FailureCode {
     REWIND_REJECTED(
             false,
             "the partition cannot be truncated to the recovery point",
-            "the consistent failover cannot complete: run `mirrorctl failover MIRROR --topics TOPIC` without --consistent to open the partitions as they are"),
+            "the consistent failover cannot complete: run `mirrorctl failover MIRROR --topics TOPIC --accept TORN_TRANSACTIONS` to open the partitions as they are"),
     REPLICAS_LAG(
             true,
             "a step waits for replicas that are absent or lagging",
@@ -238,6 +238,33 @@ public enum FailureCode {
     /** Returns whether a retry may succeed without an operator. */
     public boolean retryable() {
         return retryable;
+    }
+
+    /** Returns whether the destination may have the only copy of records that the source has lost or replaced. */
+    public boolean isDivergence() {
+        return switch (this) {
+            case SOURCE_DIVERGED, SOURCE_LOST_DATA, SOURCE_UNSTABLE, TAIL_DIFFERS, FOREIGN_WRITE -> true;
+            default -> false;
+        };
+    }
+
+    /** Returns whether the remedy can be a stop that keeps the partition's records as they are. */
+    public boolean isRepairedByStop() {
+        return switch (this) {
+            case SETTINGS_UNUSABLE,
+                    SOURCE_TOPIC_NOT_ALLOWED,
+                    SOURCE_TOPIC_DELETED,
+                    SOURCE_TOPIC_RECREATED,
+                    MIRROR_LOOP,
+                    REVERSE_NOT_STOPPED,
+                    CUT_OVER_LIMIT,
+                    CUT_TO_EMPTY,
+                    EPOCH_LIMIT,
+                    UPLOADED_DATA,
+                    DESTINATION_DELETED,
+                    LONG_PAUSE -> true;
+            default -> isDivergence();
+        };
     }
 
     /** Returns a description of the failure, as a clause. */

@@ -307,7 +307,7 @@ public sealed interface DaemonRequest extends RecordValue {
     }
 
     /**
-     * A {@link ConsistentFailover} with options that an earlier release would ignore. The details of both also have the
+     * A {@link ConsistentFailover} with further options. The details of both also have the
      * {@link RecoverySets} of a preview, and of a rejection that a search caused.
      *
      * @param excludes topic names and RE2 patterns, which take precedence over {@code topics}
@@ -322,8 +322,19 @@ public sealed interface DaemonRequest extends RecordValue {
             boolean preview,
             long expiresMs,
             long offsetGap,
-            Map<String, Long> smallerGaps)
+            Map<String, Long> smallerGaps,
+            Sets sets)
             implements CoordinatorRequest {
+        /** How the sets of topics depend on each other. The names are stored. */
+        public enum Sets {
+            /** Nothing changes unless every selected topic has a recovery point. */
+            ALL_OR_NONE,
+            /** Each set with a recovery point fails over, and the outcome is a {@link SetsOutcome}. Topics outside every set are ignored. */
+            EACH,
+            /** As {@link #EACH}, but a set also stays read-only if its transactions use a topic that is not rewound with it. */
+            EACH_WHOLE
+        }
+
         public static final long UNCONFIRMED = -1;
         /** An unfinished failover keeps its offset gap, and a new one has none. */
         public static final long SAME_GAP = -1;
@@ -332,7 +343,7 @@ public sealed interface DaemonRequest extends RecordValue {
 
         public ScopedFailover(
                 List<String> topics, List<String> excludes, long confirmedOffsets, boolean preview, long expiresMs) {
-            this(topics, excludes, confirmedOffsets, preview, expiresMs, SAME_GAP, Map.of());
+            this(topics, excludes, confirmedOffsets, preview, expiresMs, SAME_GAP, Map.of(), Sets.ALL_OR_NONE);
         }
 
         public ScopedFailover {

@@ -12,7 +12,7 @@ public enum RecoveryCause {
     NONE(""),
     /** The cause for a coordinator of another release. */
     UNKNOWN("the coordinator gave its reason only as text, which an administrator can read"),
-    NOT_ENABLED("the mirror does not have consistent.failover=true"),
+    NOT_ENABLED("the mirror's transactions have not been recorded"),
     BAD_SETTINGS("the mirror's settings or the request's patterns are invalid"),
     NO_RUNNING_TOPIC("none of the selected topics is being mirrored"),
     IN_PROGRESS("another consistent failover is in progress"),
@@ -27,8 +27,11 @@ public enum RecoveryCause {
     MARKERS_UNMATCHED("transaction markers cannot be matched with the source's transaction log"),
     ORDER("no recovery point satisfies consistent.failover.order"),
     ACTIVE_GROUP("a consumer group whose offsets must be set has active members on the destination"),
+    PART_OF_SET("transactions connect these topics to others that are not rewound with them"),
+    DIVERGED("a topic has records that the source has lost or replaced, which are never rewound"),
     TOO_LARGE("the journal or the plan exceeds a limit"),
-    OLD_POINT("the recovery point is old, or input that follows it has expired, so its loss must be confirmed");
+    OLD_POINT(
+            "the recovery point is old or passes an RPO limit, or input that follows it has expired, so its loss must be confirmed");
 
     /** Key among the details of a rejection that has no sets. */
     private static final String DETAIL = "cause";

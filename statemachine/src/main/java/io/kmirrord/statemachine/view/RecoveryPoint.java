@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.view;
 
+import io.kmirrord.statemachine.settings.NameList;
+import io.kmirrord.statemachine.settings.Printable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,9 +35,30 @@ public record RecoveryPoint(
     /** The subject of the periodic search for a recovery point, in {@link Coordinated} and its {@link RecordValue.SyncReport}. */
     public static final String SUBJECT = "recovery-point";
 
+    private static final int MOST_LINES = 40;
+
     public RecoveryPoint {
         torn = List.copyOf(torn);
         notCovered = List.copyOf(notCovered);
+    }
+
+    /** Returns the oldest of one or more points, with the totals of all. */
+    public static RecoveryPoint total(List<RecoveryPoint> all) {
+        return new RecoveryPoint(
+                all.stream().mapToLong(RecoveryPoint::atMs).min().orElseThrow(),
+                all.stream().mapToLong(RecoveryPoint::extraLossMs).max().orElseThrow(),
+                all.stream().mapToLong(RecoveryPoint::undoneTransactions).sum(),
+                all.stream().mapToLong(RecoveryPoint::truncatedPartitions).sum(),
+                all.stream().mapToLong(RecoveryPoint::truncatedOffsets).sum(),
+                all.stream().mapToLong(RecoveryPoint::tornTransactions).sum(),
+                some(all.stream().flatMap(point -> point.torn().stream())),
+                all.stream().mapToLong(RecoveryPoint::changedOffsets).sum(),
+                some(all.stream().flatMap(point -> point.notCovered().stream())));
+    }
+
+    private static List<String> some(Stream<String> lines) {
+        return NameList.first(lines.distinct().map(Printable::line).toList(), MOST_LINES)
+                .lines();
     }
 
     /** Returns the same with another number of changed offsets, and further lines of {@code notCovered}. */

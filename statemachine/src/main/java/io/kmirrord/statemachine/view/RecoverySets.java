@@ -21,11 +21,12 @@ import java.util.stream.Stream;
  *     confirms a recent figure that only newly replicated records exceed, it is that figure
  */
 public record RecoverySets(List<TopicSet> sets, int omitted, List<String> blocked, long confirmLoss) {
-    /** The result for a coordinator of an earlier release, which reports no sets. */
+    /** No sets. */
     public static final RecoverySets NONE = new RecoverySets(List.of(), 0, List.of(), -1);
 
     private static final int MOST_SETS = 50;
     private static final int MOST_GROUPS = 50;
+    private static final int MOST_TOPICS = 50;
     private static final String SET = "set.";
 
     /** Stored separately from the set, because earlier releases read all further lines of a set as groups. */
@@ -81,6 +82,12 @@ public record RecoverySets(List<TopicSet> sets, int omitted, List<String> blocke
 
         public static TopicSet blocked(List<String> topics, List<String> groups, RecoveryProblem problem) {
             return new TopicSet(Status.BLOCKED, topics, groups, -1, 0, problem);
+        }
+
+        /** Returns the same with only the first topics. */
+        TopicSet abridged() {
+            return new TopicSet(
+                    status, topics.stream().limit(MOST_TOPICS).toList(), groups, atMs, truncatedOffsets, problem);
         }
 
         public String reason() {

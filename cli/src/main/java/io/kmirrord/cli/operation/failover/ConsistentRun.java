@@ -3,7 +3,6 @@ package io.kmirrord.cli.operation.failover;
 
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.Figure;
-import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
@@ -25,6 +24,7 @@ import io.kmirrord.cli.plan.EndedDrill;
 import io.kmirrord.cli.plan.MoveTarget;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Plan;
+import io.kmirrord.cli.plan.SetSelection;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.StateQuota;
 import io.kmirrord.cli.plan.Texts;
@@ -40,7 +40,6 @@ import io.kmirrord.statemachine.assessment.Assessment;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.settings.Commands;
-import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.DaemonRequest.ConsistentFailover;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
@@ -49,6 +48,7 @@ import io.kmirrord.statemachine.view.RecoveryPoint;
 import io.kmirrord.statemachine.view.RecoverySets;
 import io.kmirrord.statemachine.view.Rejection;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statetopic.Consistency;
 import io.kmirrord.statetopic.OrderAdvice;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,6 +66,7 @@ import java.util.stream.Stream;
 public record ConsistentRun(
         Invocation call, Destination destination, ConsistentPlan plan, Duration timeout, boolean drill) {
     private static final String VERB = DesiredStateVerb.FAILOVER.toString();
+    private static final String TORN = " --accept " + SetSelection.TORN;
 
     /** Returns the recovery point, and changes nothing. */
     public RecoveryPointReport preview() {
@@ -155,16 +156,11 @@ public record ConsistentRun(
                     "none of the selected topics is being mirrored",
                     "run `mirrorctl history " + mirror() + "` to see whether and how they were stopped");
         }
-        if (destination
-                .read(view -> MirrorSettings.usable(
-                        MirrorSnapshot.definition(view, mirror()).config()))
-                .filter(settings -> settings.consistentWindowMs() == 0)
-                .isPresent()) {
+        if (!destination.read(view -> Consistency.isOn(view, mirror()))) {
             throw rejection(
                     RecoveryCause.NOT_ENABLED,
-                    "the mirror does not have " + MirrorSettings.CONSISTENT + "=true",
-                    "while the source is available, run `mirrorctl config " + mirror() + " --set "
-                            + MirrorSettings.CONSISTENT + "=true`. " + plain());
+                    "the mirror has no journal",
+                    "run the command without --consistent, which opens the topics that have no transactions");
         }
         destination
                 .read(view -> OrderAdvice.of(view, mirror()))
@@ -277,7 +273,7 @@ public record ConsistentRun(
     private ChangeReport review(ChangeReport report, Outcome outcome, Opening opening) {
         String remedy =
                 "keep exactly-once applications stopped until you have rebuilt their state; run `mirrorctl failover "
-                        + target().arguments() + stopOptions() + "` to open any remaining topics";
+                        + target().arguments() + stopOptions() + TORN + "` to open any remaining topics";
         List<PartitionResult> results = destination.readToEnd(view -> report.partitions().stream()
                 .map(result -> {
                     if (!outcome.done()) {
@@ -429,8 +425,8 @@ public record ConsistentRun(
     }
 
     private String plain() {
-        return "A plain `mirrorctl failover " + target().arguments() + stopOptions()
-                + "` remains available, but can tear transactions";
+        return "`mirrorctl failover " + target().arguments() + stopOptions() + TORN
+                + "` opens the topics as they are, but can tear transactions";
     }
 
     private static String again() {

@@ -3,7 +3,6 @@ package io.kmirrord.cli.operation.failover;
 
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.Figure;
-import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.operation.Change;
 import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Consent;
@@ -20,7 +19,8 @@ import io.kmirrord.cli.plan.Goal;
 import io.kmirrord.cli.plan.MoveTarget;
 import io.kmirrord.cli.plan.OffsetGapPlan;
 import io.kmirrord.cli.plan.PlainFailover;
-import io.kmirrord.cli.plan.Plan;
+import io.kmirrord.cli.plan.SetChoices;
+import io.kmirrord.cli.plan.SetSelection;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.StopDetails;
 import io.kmirrord.cli.plan.Texts;
@@ -28,16 +28,16 @@ import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.RecoveryPointReport;
+import io.kmirrord.cli.report.SetsReport;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.settings.Plural;
-import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -52,46 +52,103 @@ public record DesiredStateRun(
         TopicPatterns patterns,
         ChangeMode change,
         boolean awaitsLeaders,
-        OffsetGapPlan gap) {
+        OffsetGapPlan gap,
+        SetChoices choices) {
     static final String MOVE = "move the applications, and keep the source closed";
 
     /** Makes the change. Only a stop needs confirmation; the other changes can be undone. */
     public ChangeReport carryOut(Destination destination, Consent consent) {
-        DesiredStatePlan plan = new DesiredStatePlan(verb, call.mirror(), patterns, gap);
+        SetSelection sets = sets(destination);
+        DesiredStatePlan plan = new DesiredStatePlan(verb, call.mirror(), patterns, gap).with(sets);
         Stamp stamp = call.stamp();
         if (verb.stops()) {
-            confirm(destination, consent, view -> plan.decide(view, stamp));
+            confirm(destination, consent, plan, stamp);
         }
         // The confirmation may have taken a long time, and the stop time determines which source records count as
         // later.
         Stamp agreed = stamp.at(call.clock().millis());
         Opening opening = verb.stops() ? Opening.before(check(destination)).with(gap, verb) : null;
         DesiredStatePlan sized =
-                opening == null ? plan : new DesiredStatePlan(verb, call.mirror(), patterns, opening.gap());
+                opening == null ? plan : new DesiredStatePlan(verb, call.mirror(), patterns, opening.gap()).with(sets);
         UnaryOperator<ChangeReport> review = opening == null || verb == DesiredStateVerb.DRILL
                 ? UnaryOperator.identity()
                 : opening::withForgottenTopics;
+        Change carried =
+                new Change(call, change, verb.toString(), call.mirror(), agreed, awaitsLeaders, review, opening);
+        if (!sets.rewound().isEmpty() && !change.dryRun()) {
+            SetsRun.Result result = setsRun(destination, sized, consent).carryOut(carried);
+            ChangeReport report = withNext(result.report(), destination, sets, Optional.of(result.sets()));
+            return offer(report, result.sets(), consent)
+                    .map(other -> new DesiredStateRun(call, verb, patterns, change, awaitsLeaders, gap, other)
+                            .carryOut(destination, new Consent(true, consent.terminal())))
+                    .orElse(report);
+        }
         // Only a preview looks them up first: no request may delay a failover.
         Set<String> deleted =
                 verb.stops() && change.dryRun() ? check(destination).deleted() : Set.of();
-        ChangeReport report = new Change(
-                        call, change, verb.toString(), call.mirror(), agreed, awaitsLeaders, review, opening)
-                .run(destination, view -> sized.withDeleted(deleted).decide(view, agreed));
-        if (verb.stops()
-                && change.dryRun()
-                && !report.steps().isEmpty()
-                && destination.read(view -> PlainFailover.ignoresProtection(
-                        MirrorSnapshot.definition(view, call.mirror()).config()))) {
-            report = report.withRemedy(
-                    "to keep transactions whole, preview `failover --consistent` with the same options");
+        ChangeReport report =
+                carried.run(destination, view -> sized.withDeleted(deleted).decide(view, agreed));
+        Optional<SetsReport> preview = preview(destination, plan, consent);
+        return withNext(preview.isPresent() ? preview.get().addTo(report) : report, destination, sets, preview);
+    }
+
+    private SetSelection sets(Destination destination) {
+        if (!verb.stops()) {
+            return SetSelection.NONE;
         }
-        return switch (verb) {
-            case FAILOVER -> report.opening(MOVE + ". " + PlainFailover.RECOVER_FIRST);
+        SetSelection sets = destination.readToEnd(view -> SetSelection.of(
+                view,
+                verb,
+                new MoveTarget(call.mirror(), patterns),
+                choices.accepted(),
+                call.clock().millis()));
+        return verb == DesiredStateVerb.STOP && !sets.rewound().isEmpty()
+                ? sets.withoutDeleted(check(destination).deleted())
+                : sets;
+    }
+
+    private SetsRun setsRun(Destination destination, DesiredStatePlan plan, Consent consent) {
+        String command = "mirrorctl " + verb + " " + new MoveTarget(call.mirror(), patterns).arguments() + gap.option()
+                + (consent.yes() ? " --yes" : "");
+        return new SetsRun(call, destination, plan, choices, command);
+    }
+
+    private Optional<SetsReport> preview(Destination destination, DesiredStatePlan plan, Consent consent) {
+        return plan.sets().rewound().isEmpty()
+                ? Optional.empty()
+                : Optional.of(setsRun(destination, plan, consent).preview(change.timeout()));
+    }
+
+    private ChangeReport withNext(
+            ChangeReport report, Destination destination, SetSelection sets, Optional<SetsReport> rewinds) {
+        String first = sets.tears() ? ". " + PlainFailover.RECOVER_FIRST : "";
+        if (report.recoveryPoint() != null && report.recoveryPoint().truncatedOffsets() > 0) {
+            first = ". " + SetsReport.LOCAL_STATE;
+        }
+        ChangeReport next = switch (verb) {
+            case FAILOVER -> report.opening(MOVE + first);
             case STOP ->
-                report.opening("if the applications are to use this cluster, move them, and keep the source closed");
+                report.opening("if the applications are to use this cluster, move them, and keep the source closed"
+                        + (sets.tears() ? "" : first));
             case DRILL -> drilled(report, destination, new MoveTarget(call.mirror(), patterns));
             default -> report;
         };
+        return rewinds.map(one -> one.withChoices(next)).orElse(next);
+    }
+
+    /** Returns the consent that the operator gives on a terminal, for the topics that have stayed read-only. */
+    private Optional<SetChoices> offer(ChangeReport report, SetsReport sets, Consent consent) {
+        if (!consent.isOpen() || sets.closed().isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<SetChoices> older = sets.olderPoint();
+        String typed = consent.terminal()
+                .ask(report.print(false) + System.lineSeparator() + "Type "
+                        + (older.isPresent() ? "'older' to accept the older recovery point, " : "")
+                        + "'torn' to open the topics as they are, or nothing to leave them read-only: ")
+                .orElse("")
+                .strip();
+        return typed.equals("torn") ? Optional.of(choices.torn()) : older.filter(_ -> typed.equals("older"));
     }
 
     /** Completes the report of a drill, whose applications and unreplicated records stay on the source. */
@@ -120,22 +177,27 @@ public record DesiredStateRun(
     }
 
     /** A stop cannot be undone, so the operator confirms that this is the intended mirror. */
-    private void confirm(Destination destination, Consent consent, Function<StateView, Plan> decide) {
+    private void confirm(Destination destination, Consent consent, DesiredStatePlan planned, Stamp stamp) {
         if (!consent.isOpen() || change.dryRun()) {
             return;
         }
-        var plan = destination.readToEnd(decide);
+        var plan = destination.readToEnd(view -> planned.decide(view, stamp));
         if (plan.records().isEmpty()) {
             return;
         }
         var names = plan.goals().stream().map(Goal::topic).toList();
-        List<String> abandoned = destination.read(new ConsistentPlan(call.mirror(), patterns)::unfinished);
+        List<String> abandoned = planned.sets().tears()
+                ? destination.read(new ConsistentPlan(call.mirror(), patterns)::unfinished)
+                : List.of();
         List<String> drilled = verb == DesiredStateVerb.DRILL
                 ? List.of()
                 : destination.read(view -> names.stream()
                         .filter(view.drilled(call.mirror())::contains)
                         .toList());
-        List<String> warnings = new ArrayList<>(destination.read(view -> PlainFailover.warnings(view, call.mirror())));
+        List<String> warnings = new ArrayList<>();
+        destination
+                .read(view -> PlainFailover.duringUpgrade(view, call.mirror(), stamp.nowMs()))
+                .ifPresent(warnings::add);
         destination.read(view -> RpoEffects.closing(view, call.mirror(), names)).ifPresent(warnings::add);
         if (!drilled.isEmpty()) {
             warnings.add(DrillMarks.endFirst(call.mirror(), drilled));
@@ -157,6 +219,9 @@ public record DesiredStateRun(
                                         .filter(name -> !deleted.contains(name))
                                         .toList(),
                                 Figure.of(StopDetails.loss(known)))
+                        + preview(destination, planned, consent).map(SetsReport::preview).orElse(List.of()).stream()
+                                .map(text -> System.lineSeparator() + text)
+                                .collect(Collectors.joining())
                         + warnings.stream()
                                 .map(text -> System.lineSeparator() + "Warning: " + text)
                                 .collect(Collectors.joining())

@@ -7,14 +7,19 @@ import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.LiveSource;
 import io.kmirrord.cli.operation.Snapshot;
+import io.kmirrord.cli.plan.DesiredStatePlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.DrillMarks;
 import io.kmirrord.cli.plan.FirstReplication;
+import io.kmirrord.cli.plan.MoveTarget;
 import io.kmirrord.cli.plan.PlainFailover;
+import io.kmirrord.cli.plan.SetChoices;
+import io.kmirrord.cli.plan.SetSelection;
 import io.kmirrord.cli.report.MirrorReport;
 import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.cli.report.PlanReport;
 import io.kmirrord.cli.report.ReadinessReport;
+import io.kmirrord.cli.report.SetsReport;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.LiveEvidence;
@@ -59,9 +64,26 @@ public record MovePreview(Invocation call, DesiredStateVerb verb) {
                 destination.clusterId(),
                 destination.openTransactions(seen.led()),
                 heartbeats,
+                verb == DesiredStateVerb.PROMOTE ? Optional.empty() : sets(destination, patterns, accepted),
                 verb == DesiredStateVerb.PROMOTE
                         ? warnings(assessed.promotion())
                         : warnings(destination, seen, patterns));
+    }
+
+    private Optional<SetsReport> sets(Destination destination, TopicPatterns patterns, Set<String> accepted) {
+        MoveTarget target = new MoveTarget(call.mirror(), patterns);
+        SetSelection sets = destination.read(view ->
+                SetSelection.of(view, verb, target, accepted, call.clock().millis()));
+        DesiredStatePlan plan = new DesiredStatePlan(verb, call.mirror(), patterns).with(sets);
+        return sets.rewound().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new SetsRun(
+                                call,
+                                destination,
+                                plan,
+                                SetChoices.NONE,
+                                "mirrorctl " + verb + " " + target.arguments())
+                        .preview(SURVEY_TIMEOUT));
     }
 
     private static List<String> warnings(PromotionOutlook promotion) {
@@ -79,10 +101,10 @@ public record MovePreview(Invocation call, DesiredStateVerb verb) {
         destination.read(view -> DrillMarks.unfinished(view, call.mirror())).ifPresent(warnings::add);
         ReadinessReport.reminder(seen).ifPresent(warnings::add);
         FirstReplication.unfinished(seen.evidence()).ifPresent(warnings::add);
-        if (!PlainFailover.ignoresProtection(seen.config())) {
-            warnings.add(PlainFailover.EXACTLY_ONCE);
-        }
-        warnings.addAll(destination.read(view -> PlainFailover.warnings(view, call.mirror())));
+        destination
+                .read(view -> PlainFailover.duringUpgrade(
+                        view, call.mirror(), call.clock().millis()))
+                .ifPresent(warnings::add);
         destination
                 .read(view -> OrderAdvice.of(view, call.mirror()))
                 .flatMap(OrderAdvice::setting)

@@ -2,7 +2,6 @@
 package io.kmirrord.cli.operation.failover;
 
 import io.kmirrord.cli.cluster.Destination;
-import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.Change;
@@ -16,7 +15,6 @@ import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.plan.DesiredStatePlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.MoveTarget;
-import io.kmirrord.cli.plan.PlainFailover;
 import io.kmirrord.cli.plan.PromotePlan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.Texts;
@@ -155,18 +153,12 @@ public final class PromoteRun {
                 ? CliError.LAGGING.withRemedy(
                         beforeRetry(check)
                                 + ". To accept the loss of unreplicated records instead, run `mirrorctl failover "
-                                + call.mirror() + Commands.TOPICS
-                                + (isConsistent(destination) ? " --consistent`" : "`"),
+                                + call.mirror() + Commands.TOPICS + "`",
                         call.mirror(),
                         check.withUncompared(MoveCheck.obstacles(outcome), ObstacleLines.of(outcome)))
                 : CliError.REFUSED_BY_DAEMON.with(VERB, call.mirror(), outcome.message(), "");
         throw carried.rejected(
                 destination, failure.withReason(Rejection.of(outcome.details()).code()), outcome.message());
-    }
-
-    private boolean isConsistent(Destination destination) {
-        return destination.read(view -> PlainFailover.ignoresProtection(
-                MirrorSnapshot.definition(view, call.mirror()).config()));
     }
 
     private static String beforeRetry(MoveCheck check) {

@@ -16,6 +16,7 @@ import io.kmirrord.cli.plan.DrillMarks;
 import io.kmirrord.cli.plan.EndedDrill;
 import io.kmirrord.cli.plan.OffsetGapPlan;
 import io.kmirrord.cli.plan.Patterns;
+import io.kmirrord.cli.plan.SetChoices;
 import io.kmirrord.cli.plan.SiteSelection;
 import io.kmirrord.cli.plan.StopDetails;
 import io.kmirrord.cli.plan.Texts;
@@ -29,12 +30,12 @@ import io.kmirrord.cli.report.SiteReport;
 import io.kmirrord.cli.report.SiteReport.Member;
 import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.settings.Commands;
-import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.Consistency;
 import io.kmirrord.statetopic.TopicPatterns;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
@@ -68,7 +69,8 @@ public final class SiteRun {
     private final Set<String> noted = ConcurrentHashMap.newKeySet();
 
     /** The options that apply to every mirror. The verb is FAILOVER or DRILL. */
-    public record Options(DesiredStateVerb verb, boolean consistent, boolean awaitsLeaders, OffsetGapPlan gap) {}
+    public record Options(
+            DesiredStateVerb verb, boolean consistent, boolean awaitsLeaders, OffsetGapPlan gap, SetChoices choices) {}
 
     private record Selected(
             String name, String source, @Nullable String clusterId, boolean consistent) {}
@@ -99,10 +101,7 @@ public final class SiteRun {
                         SourceSettings.name(definition.config()),
                         definition.sourceClusterId(),
                         consistent
-                                && (Boolean.parseBoolean(definition
-                                                .config()
-                                                .getOrDefault(MirrorSettings.CONSISTENT, "")
-                                                .strip())
+                                && (Consistency.isOn(view, name)
                                         || !new ConsistentPlan(name, ALL)
                                                 .unfinished(view)
                                                 .isEmpty())))
@@ -173,7 +172,8 @@ public final class SiteRun {
     }
 
     private DesiredStateRun plainRun(Invocation own, ChangeMode mode) {
-        return new DesiredStateRun(own, options.verb(), ALL, mode, options.awaitsLeaders(), options.gap());
+        return new DesiredStateRun(
+                own, options.verb(), ALL, mode, options.awaitsLeaders(), options.gap(), options.choices());
     }
 
     private ConsistentRun consistentRun(Invocation own, Destination state, Duration timeout, List<String> excluded) {

@@ -12,7 +12,6 @@ import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.plan.DrillRestart;
 import io.kmirrord.cli.plan.EndDrillPlan;
-import io.kmirrord.cli.plan.EndedDrill;
 import io.kmirrord.cli.plan.FromScratch;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Plan;
@@ -26,7 +25,6 @@ import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.SourceEnd;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Resource;
-import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.PreviewOutcome;
@@ -85,7 +83,7 @@ public record EndDrillRun(
         try {
             return withSource(destination, consent, plan, restart)
                     .withNext("run `mirrorctl describe " + call.mirror() + "` until the mirror is healthy again"
-                            + (plan.stopped().isEmpty() ? " or, " + failOver(restart) : ""));
+                            + (plan.stopped().isEmpty() ? " or, " + failOver() : ""));
         } catch (CliException e) {
             if (!drilled || !RefusalCode.SOURCE_UNREACHABLE.name().equals(e.reason())) {
                 throw e;
@@ -94,16 +92,8 @@ public record EndDrillRun(
         }
     }
 
-    private static boolean isConsistent(DrillRestart restart) {
-        return Boolean.parseBoolean(restart.facts().definition().config().get(MirrorSettings.CONSISTENT));
-    }
-
-    private String failOver(DrillRestart restart) {
-        return "if the source is lost, run `mirrorctl "
-                + (isConsistent(restart)
-                        ? "plan failover " + call.mirror() + " --consistent"
-                        : "failover " + call.mirror())
-                + "`";
+    private String failOver() {
+        return "if the source is lost, run `mirrorctl failover " + call.mirror() + "`";
     }
 
     private boolean isSourceSilent(Destination destination, DrillRestart restart) {
@@ -149,12 +139,7 @@ public record EndDrillRun(
         StartRequestPlan start = start(run, plan);
         Function<StateView, Plan> decide =
                 view -> restart.withoutSource(view, start, run.carried().stamp());
-        String next = isConsistent(restart)
-                ? "if the source is lost, "
-                        + destination
-                                .read(view -> EndedDrill.withoutSource(view, call.mirror(), plan.topics()))
-                                .advice()
-                : failOver(restart);
+        String next = failOver();
         List<String> warnings = confirmConsumers ? List.of() : checkConsumers(destination, plan);
         if (mode.dryRun()) {
             return run.carried()

@@ -125,6 +125,14 @@ final class EntryRules {
             }
             within("group offset", offset.offset(), 0, target.end());
         }
+        for (Decision.Offset ceiling : decision.ceilings()) {
+            text(ceiling.group());
+            text(ceiling.metadata());
+            topic(ceiling.topic());
+            within("partition", ceiling.partition(), 0, MOST_PARTITIONS);
+            within("group offset", ceiling.offset(), 0, MOST_LONG);
+        }
+        decision.parts().forEach(part -> part.groups().forEach(EntryRules::text));
         Stream.concat(decision.groups().stream(), decision.localGroups().stream())
                 .forEach(EntryRules::text);
         require(decision.point() != null, "it has no recovery point");

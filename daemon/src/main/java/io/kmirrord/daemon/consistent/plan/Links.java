@@ -107,7 +107,7 @@ public final class Links {
     }
 
     /** Returns the groups whose offsets transactions commit. */
-    Set<String> groups() {
+    public Set<String> groups() {
         return names(Kind.GROUP);
     }
 

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.plan;
+
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.Touch;
+import io.kmirrord.statemachine.decision.Failure;
+import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.Releases;
+import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statemachine.view.StateView.DesiredTopic;
+import io.kmirrord.statetopic.Consistency;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The topics of a stop or failover that the coordinator rewinds to a recovery point. All others open at once. Immutable.
+ *
+ * @param rewound the selected topics that belong to a set and are running, or whose rewind is unfinished
+ * @param required those that stay read-only without a recovery point; the others have only a derived order
+ * @param unfinished those whose rewind has started
+ * @param asTheyAre the selected running topics that belong to a set, but are never rewound
+ * @param recorded whether the mirror has a journal
+ * @param tears whether the command may tear transactions, because it does not look for recovery points
+ */
+public record SetSelection(
+        NavigableSet<String> rewound,
+        Set<String> required,
+        Set<String> unfinished,
+        NavigableSet<String> asTheyAre,
+        boolean recorded,
+        boolean tears) {
+    /** The consent to open topics without a recovery point. */
+    public static final String TORN = "TORN_TRANSACTIONS";
+
+    /** For a command that rewinds nothing. */
+    public static final SetSelection NONE = none(false);
+
+    private static SetSelection none(boolean tears) {
+        return new SetSelection(new TreeSet<>(), Set.of(), Set.of(), new TreeSet<>(), false, tears);
+    }
+
+    /**
+     * Selects the topics. Call it on the view's thread.
+     *
+     * @param accepted the values of {@code --accept}
+     * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR, NO_TOPIC_MATCHES
+     */
+    public static SetSelection of(
+            StateView view, DesiredStateVerb verb, MoveTarget target, Set<String> accepted, long nowMs) {
+        MirrorSnapshot facts = MirrorSnapshot.of(view, target.mirror());
+        if (accepted.contains(TORN)
+                || Consistency.isOff(facts.definition().config())
+                || !Releases.isUpgraded(view, nowMs)) {
+            return none(true);
+        }
+        Optional<Consistency> stored = Consistency.of(view, target.mirror());
+        // With unusable settings the sets are unknown, which must not tear the transactions.
+        Set<String> required = stored.map(known -> names(known.requiredSets()))
+                .orElseGet(() -> facts.topics().keySet().stream()
+                        .filter(topic -> view.get(new RecordKey.TransactionUse(target.mirror(), topic))
+                                .isPresent())
+                        .collect(Collectors.toSet()));
+        Set<String> inSets = stored.map(known -> names(known.sets())).orElse(required);
+        NavigableSet<String> rewound = new TreeSet<>();
+        Set<String> unfinished = new HashSet<>();
+        NavigableSet<String> asTheyAre = new TreeSet<>();
+        for (DesiredTopic topic : DesiredStatePlan.matching(facts, target.patterns())) {
+            if (ConsistentPlan.isUnfinished(facts, topic)) {
+                unfinished.add(topic.topic());
+                rewound.add(topic.topic());
+            } else if (topic.state() != Desired.STOPPED && inSets.contains(topic.topic())) {
+                boolean repair = verb == DesiredStateVerb.STOP && stored.isEmpty();
+                (repair || opensAsItIs(verb, facts, topic) ? asTheyAre : rewound).add(topic.topic());
+            }
+        }
+        return new SetSelection(
+                rewound,
+                required,
+                unfinished,
+                asTheyAre,
+                stored.filter(known -> known.journal() == Consistency.Journal.ON)
+                        .isPresent(),
+                false);
+    }
+
+    private static Set<String> names(List<List<String>> sets) {
+        return sets.stream().flatMap(List::stream).collect(Collectors.toSet());
+    }
+
+    /** A stop is also the step that repairs a topic, or that cancels its start, so it must keep every record of such a topic. */
+    private static boolean opensAsItIs(DesiredStateVerb verb, MirrorSnapshot facts, DesiredTopic topic) {
+        Collection<Recorded> states = facts.statesOf(topic.topicId()).values();
+        long mirrored = states.stream()
+                .filter(state -> state.id().generation() == topic.generation()
+                        && state.memory().touch() == Touch.MIRRORED)
+                .count();
+        Set<FailureCode> failures = states.stream()
+                .filter(state -> DesiredStatePlan.isFailed(topic, state))
+                .flatMap(state -> Stream.ofNullable(state.failure()))
+                .map(Failure::code)
+                .collect(Collectors.toSet());
+        boolean neverReplicated = states.stream()
+                .allMatch(state -> state.memory().touch() == Touch.UNTOUCHED
+                        && state.memory().lastStop() == null);
+        if (neverReplicated
+                || failures.contains(FailureCode.ALREADY_OPEN)
+                || failures.contains(FailureCode.STATE_ROLLED_BACK)) {
+            return true;
+        }
+        return verb == DesiredStateVerb.STOP
+                && (mirrored < states.size() || failures.stream().anyMatch(FailureCode::isRepairedByStop));
+    }
+
+    /** Returns the same without topics that no longer exist on the destination. */
+    public SetSelection withoutDeleted(Set<String> deleted) {
+        NavigableSet<String> left = new TreeSet<>(rewound);
+        NavigableSet<String> plain = new TreeSet<>(asTheyAre);
+        deleted.stream()
+                .filter(topic -> !unfinished.contains(topic))
+                .filter(left::remove)
+                .forEach(plain::add);
+        return new SetSelection(left, required, unfinished, plain, recorded, tears);
+    }
+}
