@@ -124,8 +124,7 @@ final class MirrorLease implements AutoCloseable {
                 parts.configs(),
                 parts.commits().apply(GroupType.SHARE, mirror),
                 GroupType.SHARE));
-        acls = new AclSync(
-                state, () -> source.admin().acls(), parts.acls(), Set.of(parts.stateTopic(), parts.progressTopic()));
+        acls = new AclSync(state, () -> source.admin().acls(), parts.acls(), parts.stateTopic(), parts.progressTopic());
         rounds = Map.of(
                 GroupType.CONSUMER.subject(),
                 groups.rounds(),

@@ -167,6 +167,13 @@ public enum SyncReason {
     WRITES_OTHER_TOPICS(
             "the ACL also allows writes to topics that are not mirrored, which acls.write.scope=mirrored rules out",
             "run `mirrorctl check MIRROR`, which prints the ACLs for the mirror topics alone"),
+    TOO_BROAD(
+            "an application's ACL would also affect the daemons or other clients of the destination",
+            "add a narrower ACL on the source, or add the ACL manually, or exclude it with acls.exclude"),
+    RECORD_FULL(
+            MoveRule.SURROUNDINGS,
+            "the ACLs of one resource exceed the size of the state record in which the sync lists them",
+            "add the remaining ACLs manually, or exclude them with acls.exclude"),
     DENY_EVERYONE(
             "a DENY for all principals would lock out brokers and daemons",
             "add the ACL manually if the destination needs it, or exclude it with acls.exclude"),

@@ -69,7 +69,7 @@ record RecordRules(long writtenMs) {
             Map.entry("salvageId", ANY_SALVAGE),
             Map.entry("salvageIds", ANY_SALVAGE),
             Map.entry("cutsFollowed", ANY_SALVAGE),
-            Map.entry("resourceType", oneOf("TOPIC", "GROUP", "TRANSACTIONAL_ID")),
+            Map.entry("resourceType", oneOf("TOPIC", "GROUP", "TRANSACTIONAL_ID", "RESTRICTED_TOPIC")),
             Map.entry("patternType", oneOf("LITERAL", "PREFIXED")),
             Map.entry("resourceName", GIVEN),
             Map.entry("group", GIVEN),

@@ -212,7 +212,10 @@ public final class MirrorSetting {
             TABLE.flag("acls.sync.enabled", false, "Whether [ACLs](acls.md) are synced");
     static final Setting<List<AclRule>> ACLS_INCLUDE = TABLE.list()
             .optional(
-                    "acls.include", List.of(), AclRule::list, "ACLs to sync; required if `acls.sync.enabled` is true");
+                    "acls.include",
+                    List.of(),
+                    AclRule::list,
+                    "ACLs to sync; by default, those of the mirror topics and their [applications](acls.md#applications)");
     static final Setting<List<AclRule>> ACLS_EXCLUDE =
             TABLE.list().optional("acls.exclude", List.of(), AclRule::list, "ACLs to exclude from `acls.include`");
     static final Setting<AclSettings.Writes> ACLS_WRITE_SCOPE = TABLE.choice(

@@ -225,9 +225,9 @@ public sealed interface DaemonRequest extends RecordValue {
     /**
      * Restrict the readers of a topic's recovered topic to those of the topic itself. The outcome is done if it is no more open.
      *
-     * @param principal that replays the records; empty if it is unknown
+     * @param replayer the principal that replays the records; empty if it is unknown
      */
-    record RestrictRecovered(int nodeId, String topic, String principal, long expiresMs) implements NodeRequest {}
+    record RestrictRecovered(int nodeId, String topic, String replayer, long expiresMs) implements NodeRequest {}
 
     /** Test that every source broker accepts RPO confirmations. The outcome's details are {@link RpoOutcome.Probed}. */
     record RpoProbe(int nodeId, long expiresMs) implements NodeRequest {}

@@ -21,12 +21,16 @@ import org.apache.kafka.common.acl.AclBinding;
  * round and for a diff. Thread-safe; blocks.
  *
  * @param source supplies the mirror's current source; may block
- * @param ownTopics names of the state topic and related topics
  */
 public record AclReader(
-        MirrorState state, Supplier<SourceAcls> source, ClusterAcls destination, Set<String> ownTopics) {
-    public AclReader {
-        ownTopics = Set.copyOf(ownTopics);
+        MirrorState state,
+        Supplier<SourceAcls> source,
+        ClusterAcls destination,
+        String stateTopic,
+        String progressTopic) {
+
+    private Set<String> ownTopics() {
+        return Set.of(stateTopic, progressTopic);
     }
 
     /** Reads the state topic to its end. */
@@ -75,7 +79,7 @@ public record AclReader(
                 local,
                 scope,
                 facts.memory(),
-                ownTopics,
+                ownTopics(),
                 requested.policy(),
                 there.addressRanges(),
                 here.addressRanges(),
@@ -93,7 +97,7 @@ public record AclReader(
         }
         // Listed first: a mirror claims a topic before it creates it.
         Set<String> listed = await(destination::topics);
-        return WriteScope.of(state.read(view -> WriteScope.mirroredTopics(view, state.mirror())), listed, ownTopics);
+        return WriteScope.of(state.read(view -> WriteScope.mirroredTopics(view, state.mirror())), listed, ownTopics());
     }
 
     /** Another cluster's ACLs do not show which ACLs were removed on the source. */

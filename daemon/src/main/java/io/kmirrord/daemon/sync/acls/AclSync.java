@@ -8,7 +8,6 @@ import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.view.Skipped;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -26,8 +25,13 @@ public final class AclSync {
     private final ReportWriter reports;
 
     /** Creates a sync; the parameters are those of {@link AclReader}. */
-    public AclSync(MirrorState state, Supplier<SourceAcls> source, ClusterAcls destination, Set<String> ownTopics) {
-        this.reader = new AclReader(state, source, destination, ownTopics);
+    public AclSync(
+            MirrorState state,
+            Supplier<SourceAcls> source,
+            ClusterAcls destination,
+            String stateTopic,
+            String progressTopic) {
+        this.reader = new AclReader(state, source, destination, stateTopic, progressTopic);
         this.writes = new AclWrites(state, destination, reader);
         this.reports = new ReportWriter(state, SUBJECT);
         this.rounds = new Rounds("mirror " + state.mirror() + ": ACLs", this::round, reports::failed);

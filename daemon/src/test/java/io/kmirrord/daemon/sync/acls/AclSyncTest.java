@@ -20,7 +20,6 @@ import io.kmirrord.testkit.mirror.StateValues;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -59,7 +58,8 @@ final class AclSyncTest {
                 new MirrorState(topic, topic, mirror, node, () -> 1_000),
                 () -> new SourceAcls(of, policy),
                 here,
-                Set.of("__mirror_state"));
+                "__mirror_state",
+                "__mirror_progress");
     }
 
     @BeforeEach
@@ -470,7 +470,8 @@ final class AclSyncTest {
                 new MirrorState(topic, topic, MIRROR, 1, () -> 1_000),
                 () -> new SourceAcls(source, SourcePolicy.EVERYTHING),
                 here,
-                Set.of());
+                "__mirror_state",
+                "__mirror_progress");
         AclRound found = read.read();
         assertThat(found.plan().added()).containsExactly(A);
         assertThat(found.plan().removed()).isEmpty();

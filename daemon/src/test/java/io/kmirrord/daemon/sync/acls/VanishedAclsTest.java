@@ -16,7 +16,6 @@ import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.testkit.mirror.StateValues;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -67,7 +66,8 @@ final class VanishedAclsTest {
                 new MirrorState(topic, topic, "m", 1, () -> nowMs),
                 () -> new SourceAcls(source, SourcePolicy.EVERYTHING),
                 here,
-                Set.of());
+                "__mirror_state",
+                "__mirror_progress");
         return sync.rounds().now().stream().map(Skipped::reason).toList();
     }
 

@@ -17,7 +17,6 @@ import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.testkit.mirror.StateValues;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -40,7 +39,8 @@ final class WriteScopeTest {
     private final FakeAcls destination = new FakeAcls("destination");
     private final MirrorState state = new MirrorState(topic, topic, "m", 1, () -> 1_000);
     private final SourceAcls sourceAcls = new SourceAcls(source, SourcePolicy.EVERYTHING);
-    private final AclSync sync = new AclSync(state, () -> sourceAcls, destination, Set.of("__mirror_state"));
+    private final AclSync sync =
+            new AclSync(state, () -> sourceAcls, destination, "__mirror_state", "__mirror_progress");
 
     private static AclBinding allow(AclOperation operation, String name, PatternType type) {
         return new AclBinding(
@@ -72,7 +72,8 @@ final class WriteScopeTest {
     }
 
     private List<String> differences() {
-        AclRound round = new AclReader(state, () -> sourceAcls, destination, Set.of("__mirror_state")).read();
+        AclRound round =
+                new AclReader(state, () -> sourceAcls, destination, "__mirror_state", "__mirror_progress").read();
         return AclComparison.of(round, true).differences().stream()
                 .filter(difference -> !difference.intended())
                 .map(Difference::name)
