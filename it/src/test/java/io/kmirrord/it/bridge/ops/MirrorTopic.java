@@ -48,9 +48,13 @@ public final class MirrorTopic {
         this.ref = new MirrorRef("mirror", generation);
     }
 
+    public MirrorTopic inNextGeneration() {
+        return new MirrorTopic(bridges, name, id, ref.generation() + 1);
+    }
+
     /** Creates the deleted topic again with the same id, in the next generation. */
     public MirrorTopic recreate(int replicas, Map<String, String> configs) throws BridgeException {
-        MirrorTopic topic = new MirrorTopic(bridges, name, id, ref.generation() + 1);
+        MirrorTopic topic = inNextGeneration();
         bridges.write(topic.createRequest(1, replicas, configs));
         topic.awaitLeader();
         return topic;

@@ -207,7 +207,7 @@ public final class BrokerHooks implements HookTarget {
         MirroredPart part = node.fences().mirrored(unifiedLog);
         // The leader that opened a partition has no entry for its own epoch until it appends.
         return part != null && (part.isFenced() || epoch <= part.leaderEpoch())
-                ? EpochEnd.of(unifiedLog, epoch)
+                ? EpochEnd.of(unifiedLog, epoch, part.leaderEpoch())
                 : Optional.empty();
     }
 

@@ -16,12 +16,16 @@ final class EpochEnd {
     private EpochEnd() {}
 
     /**
-     * Returns the result that the missing entry would have produced: the highest epoch, which ends at the log end offset. In a log without
-     * epochs, every epoch ends there. Empty for an invalid epoch.
+     * Returns the result that the missing entry would have produced: the current leader epoch ends at the log end offset, and any other
+     * diverges after the highest epoch. In a log without epochs, every epoch ends there. Empty for an invalid epoch.
+     *
+     * <p>Some consumers send the current leader epoch as their last fetched epoch (hazards.md#current-epoch-in-a-fetch). A follower sends it
+     * only if this leader has truncated batches of its own epoch. The log end offset is then the truncation offset, because the barrier
+     * blocks appends until that follower has truncated or the leader epoch has changed.
      *
      * @param epoch an epoch that the log has just failed to find
      */
-    static Optional<OffsetAndEpoch> of(UnifiedLog log, int epoch) {
+    static Optional<OffsetAndEpoch> of(UnifiedLog log, int epoch, int leaderEpoch) {
         // Read the end offset first. After a concurrent append it is then too low, which only makes the replica fetch
         // again.
         long end = log.logEndOffset();
@@ -35,6 +39,6 @@ final class EpochEnd {
         if (highest.get() >= epoch) {
             return log.endOffsetForEpoch(epoch); // after a concurrent append, the log can find the epoch
         }
-        return Optional.of(new OffsetAndEpoch(end, highest.get()));
+        return Optional.of(new OffsetAndEpoch(end, epoch == leaderEpoch ? epoch : highest.get()));
     }
 }
