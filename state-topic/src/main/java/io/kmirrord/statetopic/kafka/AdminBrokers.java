@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -21,12 +22,15 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads broker settings through Kafka's Admin client.
@@ -34,21 +38,17 @@ import org.apache.kafka.common.errors.AuthorizationException;
  * @param admin created or supplied for each request; not closed here
  */
 public record AdminBrokers(Supplier<CompletableFuture<Admin>> admin) implements ClusterBrokers {
+    private static final Logger LOG = LoggerFactory.getLogger(AdminBrokers.class);
+    /** Shorter than the callers' limits, so that a silent broker does not cost them the other responses. */
+    private static final int BROKER_TIMEOUT_MS = 10_000;
+
     private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 
     @Override
     public CompletableFuture<Map<Integer, Map<String, BrokerConfig>>> configs() {
         return admin.get()
                 .thenCompose(client ->
-                        Answers.future(client.describeCluster().nodes()).thenCompose(nodes -> describe(client, nodes)))
-                .thenApply(described -> {
-                    Map<Integer, Map<String, BrokerConfig>> brokers = new TreeMap<>();
-                    described.forEach((broker, config) -> brokers.put(
-                            Integer.valueOf(broker.name()),
-                            config.entries().stream()
-                                    .collect(Collectors.toMap(ConfigEntry::name, AdminBrokers::config))));
-                    return brokers;
-                });
+                        Answers.future(client.describeCluster().nodes()).thenCompose(nodes -> describe(client, nodes)));
     }
 
     private static BrokerConfig config(ConfigEntry entry) {
@@ -127,10 +127,43 @@ public record AdminBrokers(Supplier<CompletableFuture<Admin>> admin) implements 
                 .thenApply(_ -> found);
     }
 
-    private static CompletableFuture<Map<ConfigResource, Config>> describe(Admin client, Collection<Node> brokers) {
-        return Answers.future(client.describeConfigs(brokers.stream()
-                        .map(broker -> new ConfigResource(ConfigResource.Type.BROKER, broker.idString()))
-                        .toList())
-                .all());
+    private static CompletableFuture<Map<Integer, Map<String, BrokerConfig>>> describe(
+            Admin client, Collection<Node> brokers) {
+        Map<Integer, CompletableFuture<Config>> responses = new TreeMap<>();
+        client.describeConfigs(
+                        brokers.stream()
+                                .map(broker -> new ConfigResource(ConfigResource.Type.BROKER, broker.idString()))
+                                .toList(),
+                        new DescribeConfigsOptions().timeoutMs(BROKER_TIMEOUT_MS))
+                .values()
+                .forEach((broker, response) -> responses.put(Integer.valueOf(broker.name()), Answers.future(response)));
+        return readable(responses);
+    }
+
+    /** Omits the brokers that fail, like those that are down. Fails only if all of them do. */
+    static CompletableFuture<Map<Integer, Map<String, BrokerConfig>>> readable(
+            Map<Integer, CompletableFuture<Config>> responses) {
+        return CompletableFuture.allOf(responses.values().toArray(CompletableFuture[]::new))
+                .handle((_, problem) -> {
+                    if (problem != null
+                            && responses.values().stream().allMatch(CompletableFuture::isCompletedExceptionally)) {
+                        throw new CompletionException(Problems.unwrap(problem));
+                    }
+                    Map<Integer, Map<String, BrokerConfig>> found = new TreeMap<>();
+                    responses.forEach((broker, response) -> {
+                        if (response.isCompletedExceptionally()) {
+                            LOG.warn(
+                                    "cannot read the configs of broker {}, and continues without them: {}",
+                                    broker,
+                                    Problems.text(response.exceptionNow()));
+                        } else {
+                            found.put(
+                                    broker,
+                                    response.join().entries().stream()
+                                            .collect(Collectors.toMap(ConfigEntry::name, AdminBrokers::config)));
+                        }
+                    });
+                    return found;
+                });
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * error.
  */
 public interface ClusterBrokers {
-    /** Requests the configs of the running brokers, by broker id. Needs DESCRIBE_CONFIGS on the cluster. */
+    /** Requests the configs of the running brokers, by broker id. Omits a broker that fails, unless all do. Needs DESCRIBE_CONFIGS on the cluster. */
     CompletableFuture<Map<Integer, Map<String, BrokerConfig>>> configs();
 
     /** Requests the supported features, by name. */

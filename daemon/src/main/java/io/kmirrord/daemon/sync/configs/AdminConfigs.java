@@ -38,7 +38,6 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin, ConfigResource.Type type)
         implements ClusterConfigs {
     private static final int AT_ONCE = 200;
-    private static final String MIN_IN_SYNC = "min.insync.replicas";
     private static final Set<ConfigEntry.ConfigSource> OWN =
             Set.of(ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG, ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG);
 
@@ -68,7 +67,7 @@ public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin, ConfigResou
     private CompletableFuture<Map<String, ConfigRefusal>> safely(
             Admin admin, List<String> topics, Map<String, ConfigChange> changes) {
         Set<String> delicate = topics.stream()
-                .filter(topic -> Objects.requireNonNull(changes.get(topic)).concerns(MIN_IN_SYNC))
+                .filter(topic -> Objects.requireNonNull(changes.get(topic)).concerns(MinInSyncRules.KEY))
                 .collect(Collectors.toSet());
         if (delicate.isEmpty()) {
             return change(admin, topics, changes);
@@ -81,7 +80,7 @@ public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin, ConfigResou
                             topic,
                             new ConfigRefusal(
                                     ConfigRefusal.Kind.NOT_NOW,
-                                    MIN_IN_SYNC + " is not changed while the topic's leaders are unknown: "
+                                    MinInSyncRules.KEY + " is not changed while the topic's leaders are unknown: "
                                             + Problems.text(problem))));
             described.found().values().stream()
                     .filter(topic -> topic.partitions().stream().anyMatch(partition -> partition.leader() == null))
@@ -89,7 +88,8 @@ public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin, ConfigResou
                             topic.name(),
                             new ConfigRefusal(
                                     ConfigRefusal.Kind.NOT_NOW,
-                                    MIN_IN_SYNC + " is changed once every partition of the topic has a leader")));
+                                    MinInSyncRules.KEY
+                                            + " is changed once every partition of the topic has a leader")));
             List<String> rest =
                     topics.stream().filter(topic -> !held.containsKey(topic)).toList();
             return change(admin, rest, changes).thenApply(refused -> {

@@ -65,7 +65,12 @@ record ConfigAdoption(RecordValue.@Nullable ConfigSync previous, boolean mirrorF
                 removals.add(new ConfigDrift.Removal(policy, String.valueOf(here.effective(policy)), false, 0));
             }
         }
-        ConfigOrigins origins = new ConfigOrigins(follows, Map.of(), reversal);
+        ConfigOrigins origins = new ConfigOrigins(
+                follows,
+                Map.of(),
+                reversal,
+                MinInSyncRules.adopted(
+                        previous == null ? null : previous.origins().minInSync(), former));
         // Until the sync has decided, only the values on which both clusters agree are expected.
         ConfigDrift drift = new ConfigDrift(
                 ExpectedConfigs.of(here, here, settings, origins)

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.sync.configs;
 
 import io.kmirrord.statemachine.settings.ConfigSettings;
 import io.kmirrord.statemachine.view.ConfigOrigins;
+import io.kmirrord.statemachine.view.MinInSync;
 import io.kmirrord.statemachine.view.RecordValue.ConfigSync;
 import io.kmirrord.statemachine.view.Shrink;
 import io.kmirrord.statemachine.view.Skipped;
@@ -71,7 +72,9 @@ final class ConfigPlanner {
         }
         keys.forEach(key -> decide(key, wanted.get(key)));
         ConfigSync before = now.memory();
-        ConfigOrigins origins = new ConfigOrigins(before.origins().followsDefaults(), destinationOwn(), reversal);
+        MinInSync minInSync = minInSync();
+        ConfigOrigins origins =
+                new ConfigOrigins(before.origins().followsDefaults(), destinationOwn(), reversal, minInSync);
         boolean same =
                 taken.equals(before.set()) && shrinks.equals(before.shrinks()) && origins.equals(before.origins());
         ConfigSync memory = same
@@ -85,6 +88,19 @@ final class ConfigPlanner {
                         origins,
                         before.drift());
         return new ConfigPlan(new ConfigChange(set, removed), memory, setBack, skipped);
+    }
+
+    /** Records the source's value for the next move, and removes the one that the last move has applied. */
+    private MinInSync minInSync() {
+        MinInSync next = MinInSyncRules.synced(
+                now.memory().origins().minInSync(),
+                now.source(),
+                now.here(),
+                settings.overrides().containsKey(MinInSyncRules.KEY));
+        if (next.applied() > 0) {
+            removed.add(MinInSyncRules.KEY);
+        }
+        return next;
     }
 
     /** A former source must stop compacting with the active cluster. Unlimited retention protects its history instead of the delay. */
@@ -173,13 +189,14 @@ final class ConfigPlanner {
         return new ConfigOrigins.Reversal(own, before.retainsMore(), before.declared());
     }
 
-    /** Configs that no mirror syncs are left out, because some of them change with every reassignment. */
+    /** Configs that never follow a source are left out, because some of them change with every reassignment. */
     private Map<String, String> destinationOwn() {
         Map<String, String> own = new HashMap<>(now.here().own());
         own.putAll(set);
         own.keySet().removeAll(removed);
         own.entrySet()
-                .removeIf(config -> ConfigSettings.isNeverSynced(config.getKey())
+                .removeIf(config -> (ConfigSettings.isNeverSynced(config.getKey())
+                                && !config.getKey().equals(MinInSyncRules.KEY))
                         || ConfigValues.same(
                                 config.getValue(), now.source().own().get(config.getKey())));
         return own;

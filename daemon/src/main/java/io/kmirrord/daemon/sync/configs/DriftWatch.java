@@ -69,7 +69,7 @@ public final class DriftWatch {
     /**
      * Checks once, and returns the time until the next check.
      *
-     * @param syncSoon called once for each new finding, and for each topic that existed before its start
+     * @param syncSoon called once for each new finding, and for each topic that was not synced yet
      */
     public synchronized Duration next(Runnable syncSoon) {
         if (idle && await(() -> state.topic().read(this::isIdle))) {
@@ -79,7 +79,9 @@ public final class DriftWatch {
         Set<String> waiting = new HashSet<>();
         checked.items().forEach(item -> waiting.add(item.toString()));
         checked.facts().topics().forEach((name, topic) -> {
-            if (topic.followed() && topic.adoption() != null) {
+            if (topic.followed()
+                    && (topic.adoption() != null
+                            || topic.memory().drift().expected().isEmpty())) {
                 waiting.add(name);
             }
         });

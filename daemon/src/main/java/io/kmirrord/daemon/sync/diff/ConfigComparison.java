@@ -6,6 +6,7 @@ import io.kmirrord.daemon.sync.configs.ConfigSituation;
 import io.kmirrord.daemon.sync.configs.ConfigValues;
 import io.kmirrord.daemon.sync.configs.ExpectedConfigs;
 import io.kmirrord.daemon.sync.configs.InheritedConfig;
+import io.kmirrord.daemon.sync.configs.MinInSyncRules;
 import io.kmirrord.daemon.sync.configs.TimestampConfigs;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.diff.Difference;
@@ -137,7 +138,9 @@ public final class ConfigComparison {
             return new Note(
                     now.settings().excludes().contains(key)
                             ? "not synced: topic.properties.exclude"
-                            : "never synced from a source",
+                            : key.equals(MinInSyncRules.KEY)
+                                    ? "follows the source only after a move"
+                                    : "never synced from a source",
                     true);
         }
         if (ConfigValues.same(now.source().effective(key), now.here().effective(key))) {

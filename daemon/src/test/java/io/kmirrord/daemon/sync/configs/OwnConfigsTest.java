@@ -3,132 +3,21 @@ package io.kmirrord.daemon.sync.configs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.daemon.fake.FakeConfigs;
-import io.kmirrord.daemon.fake.FakeStateTopic;
-import io.kmirrord.daemon.fake.RecordedStates;
-import io.kmirrord.daemon.shard.NoAnswerException;
-import io.kmirrord.daemon.sync.MirrorState;
-import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.settings.ConfigSettings;
-import io.kmirrord.statemachine.view.ConfigOrigins;
-import io.kmirrord.statemachine.view.FormerMirror;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Skipped;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.testkit.mirror.StateValues;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The config syncs of two clusters that mirror one topic in turn. */
-final class OwnConfigsTest {
-    private static final UUID ID = new UUID(1, 1);
+final class OwnConfigsTest extends TwoClusters {
     private static final String RETENTION = "retention.ms";
     private static final String POLICY = "cleanup.policy";
-    private static final long TWO_DAYS_MS = 2 * 86_400_000L;
-
-    private final AtomicLong clock = new AtomicLong(1_000_000);
-    private final Cluster west = new Cluster("west");
-    private final Cluster east = new Cluster("east");
-
-    private final class Cluster {
-        final String id;
-        final FakeStateTopic state = new FakeStateTopic();
-        final FakeConfigs configs = new FakeConfigs();
-        long generation;
-        int revision;
-        boolean readable = true;
-
-        Cluster(String id) {
-            this.id = id;
-        }
-
-        Cluster other() {
-            return id.equals("west") ? east : west;
-        }
-
-        void define(Map<String, String> settings) {
-            Map<String, String> config = new HashMap<>(settings);
-            config.put("source.bootstrap.servers", "source:9092");
-            state.put(
-                    new RecordKey.Mirror("m", ++revision, "op"),
-                    new RecordValue.Mirror(config, List.of("t"), List.of(), other().id, 1, false, 0));
-        }
-
-        void desire(int number, Desired desired) {
-            state.put(
-                    new RecordKey.MirrorTopic("m", "t", generation, number, "op"),
-                    StateValues.topic(ID, desired, false, false, 0));
-        }
-
-        /** Stops the other direction, and starts a generation. */
-        void follow() {
-            if (other().generation > 0) {
-                other().desire(1, Desired.STOPPED);
-            }
-            if (revision == 0) {
-                define(Map.of());
-            }
-            generation++;
-            desire(0, Desired.MIRRORING);
-            StateRecord record = RecordedStates.of("m", "t", ID, 0, generation, StateName.MIRRORING, null);
-            state.put(record.key(), record.value());
-        }
-
-        /** Starts the first generation with the record that the creation of the topic writes. */
-        void create(boolean followsDefaults) {
-            follow();
-            state.put(
-                    new RecordKey.ConfigSync("m", "t", generation),
-                    new RecordValue.ConfigSync(
-                            0, Map.of(), Map.of(), false, 0, new ConfigOrigins(followsDefaults, Map.of(), null)));
-        }
-
-        private Map<String, FormerMirror> former(Map<String, UUID> topics) {
-            if (!other().readable) {
-                throw new NoAnswerException("the state topic has no leader");
-            }
-            return other().state.ask(view -> FormerMirror.read(view, id, topics));
-        }
-
-        List<String> round() {
-            return new ConfigSync(
-                            new MirrorState(state, state, "m", 1, clock::get),
-                            () -> other().configs,
-                            this::former,
-                            configs,
-                            topics -> CompletableFuture.completedFuture(Map.of("t", ID)),
-                            topics -> CompletableFuture.completedFuture(Map.of()),
-                            topics -> topics)
-                    .rounds().now().stream().map(Skipped::reason).toList();
-        }
-
-        /** Syncs until every delay has passed, and returns the topic's configs. */
-        Map<String, String> settled() {
-            round();
-            clock.addAndGet(TWO_DAYS_MS);
-            round();
-            round();
-            return configs.own("t");
-        }
-
-        ConfigOrigins origins() {
-            return Objects.requireNonNull(state.ask(view -> view.configSyncs("m"))
-                            .get(new RecordKey.ConfigSync("m", "t", generation)))
-                    .origins();
-        }
-    }
 
     @Test
     void overridesAndLocalConfigsStayOnTheirClusterThroughARoundTrip() {

@@ -87,7 +87,7 @@ final class ConfigComparisonTest {
                 .extracting(Difference::note)
                 .containsExactly(
                         "not synced: topic.properties.exclude",
-                        "never synced from a source",
+                        "follows the source only after a move",
                         "set only on the destination; topic.properties.exclude declares it, but stops syncing the key for every topic of the mirror");
         assertThat(differences()).extracting(Difference::intended).containsExactly(true, true, false);
         overrides = Map.of("segment.bytes", "1048576");
