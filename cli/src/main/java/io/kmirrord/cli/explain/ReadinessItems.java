@@ -86,23 +86,6 @@ final class ReadinessItems {
     private static List<Code> ofOffsetsAndLimits() {
         return List.of(
                 item(
-                                Precaution.STATE_LOGS,
-                                "an offset gap is set or suggested, and a topic would get none because it looks like a state log",
-                                "list the real state logs in unmarked.topics. If other topics remain, also set unmarked.state.logs=false")
-                        .with(Fact.MANUAL, "docs/applications/applications.md"),
-                item(
-                                Precaution.OFFSET_GAP,
-                                "a group commits offsets without joining, as Flink does. A group created with --reset-offsets looks the same. Spark leaves no such trace, so the item is otherwise unknown until you set failover.offset.gap, if only to 0",
-                                "leave an offset gap")
-                        .with(Fact.COST, "offsets jump at a failover, which inflates consumer lag figures")
-                        .with(Fact.MANUAL, "docs/protect/offset-gap.md"),
-                item(
-                                Precaution.MARK,
-                                "a member of a synced group has the default client id of a library that delivers the mark as a message",
-                                "list its topics in unmarked.topics")
-                        .with(Fact.COST, "those topics get no offset gap")
-                        .with(Fact.MANUAL, "docs/reference/client-details.md"),
-                item(
                         Precaution.GROUPS,
                         "a synced group also has members on the destination. Whenever it has none, the sync advances it to the source's offsets",
                         "stop it, or list it in groups.exclude, so that its offsets are not synced"),
@@ -119,12 +102,7 @@ final class ReadinessItems {
                 item(
                         Precaution.QUOTAS,
                         "a client quota of the source is missing. Another value is accepted",
-                        "create it. Quotas are not synced"),
-                item(
-                                Precaution.CHANGELOGS,
-                                "an offset gap is set or suggested, and the mirror has changelogs of Kafka Streams",
-                                "keep the application's topics in a mirror without a gap")
-                        .with(Fact.MANUAL, "docs/applications/streams.md"));
+                        "create it. Quotas are not synced"));
     }
 
     private static List<Code> ofTheWayBack() {

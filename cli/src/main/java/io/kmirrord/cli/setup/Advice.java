@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
-import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.permission.Coverage;
 import io.kmirrord.statemachine.permission.Resource;
 import io.kmirrord.statemachine.permission.Scope;
@@ -230,11 +229,6 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, NodeSet
         if (!missing.isEmpty()) {
             steps.add(new SetupReport.Step(
                     "Supply these credentials, with mode 0600, and run setup again.", missing, List.of()));
-        }
-        if (!site.options().settings().containsKey(OffsetGaps.SETTING)) {
-            steps.add(
-                    step(
-                            "Choose the offset gap, and run setup again with it: `--offset-gap 1000000000` if an application stores offsets outside Kafka, as Flink and Spark do, and otherwise `--offset-gap 0`."));
         }
         String[] scripts = granting.stream()
                 .filter(cluster ->

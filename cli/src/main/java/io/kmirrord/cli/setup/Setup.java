@@ -5,7 +5,6 @@ import io.kmirrord.cli.definitions.MirrorDefinition;
 import io.kmirrord.cli.definitions.MirrorsFile;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.Terminal;
 import io.kmirrord.cli.operation.Endpoint;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.settings.Commands;
@@ -26,11 +25,7 @@ import java.util.TreeMap;
  *
  * @param adminFiles the administrators' client files by cluster; only their paths are printed
  */
-public record Setup(SetupOptions options, Layout layout, Map<String, Path> adminFiles, Terminal terminal) {
-    private static final String QUESTION = """
-            An application that stores offsets outside Kafka, such as Flink or Spark, skips records after a failover without an offset gap.
-            Offset gap (1000000000 if you have any, 0 if not, empty to decide later):\s""";
-
+public record Setup(SetupOptions options, Layout layout, Map<String, Path> adminFiles) {
     /**
      * Reads both clusters, and then writes the directories.
      *
@@ -138,12 +133,11 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
         return mirror.map(MirrorDefinition::settings).map(settings -> settings.get(key));
     }
 
-    /** Returns the gap of the previous run, or else the operator's reply; empty if an option sets it, or it stays undecided. */
+    /** Returns the gap of the previous run, unless an option sets it. */
     private Optional<String> offsetGap(Optional<MirrorDefinition> earlier) {
         if (options.settings().containsKey(OffsetGaps.SETTING)) {
             return Optional.empty();
         }
-        return setting(earlier, OffsetGaps.SETTING)
-                .or(() -> terminal.ask(QUESTION).map(String::strip).filter(reply -> !reply.isEmpty()));
+        return setting(earlier, OffsetGaps.SETTING);
     }
 }

@@ -70,7 +70,7 @@ final class SetupCommand extends ClusterVerb {
             names = "--offset-gap",
             paramLabel = "OFFSETS",
             description =
-                    "Offsets that a failover leaves unused: 1000000000 if an application stores offsets outside Kafka, otherwise 0. Without it, a terminal prompts.")
+                    "Offsets that a failover leaves unused, or 0 for none. Default: derived from each topic's rate.")
     private Optional<String> offsetGap = Optional.empty();
 
     @Option(
@@ -140,7 +140,7 @@ final class SetupCommand extends ClusterVerb {
         options().commandConfig(Map.of()).ifPresent(file -> adminFiles.put(name, file));
         source.commandConfig(Map.of()).ifPresent(file -> adminFiles.put(peer, file));
         // The variables of the environment describe one cluster, and could be taken for the other.
-        return print(new Setup(chosen, layout, adminFiles, context().terminal())
+        return print(new Setup(chosen, layout, adminFiles)
                 .run(new ConfiguredEndpoint(options(), Map.of()), new ConfiguredEndpoint(source, Map.of())));
     }
 }

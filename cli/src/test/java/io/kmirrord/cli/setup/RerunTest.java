@@ -37,7 +37,7 @@ final class RerunTest {
                 "",
                 false,
                 false);
-        return new Setup(options, Layout.of(dir.resolve("site"), Optional.empty()), Map.of(), _ -> Optional.empty())
+        return new Setup(options, Layout.of(dir.resolve("site"), Optional.empty()), Map.of())
                 .write(east.facts(), west.facts()).steps().stream()
                         .flatMap(step -> step.commands().stream())
                         .map(command -> command.replace(dir + "/", ""))

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kmirrord.bridge.files.OperatorFiles;
 import io.kmirrord.cli.definitions.MirrorDefinition;
 import io.kmirrord.cli.definitions.MirrorsFile;
-import io.kmirrord.cli.io.Terminal;
 import io.kmirrord.cli.setup.SetupReport.Result;
 import io.kmirrord.statemachine.permission.Feature;
 import io.kmirrord.statemachine.permission.Grant;
@@ -66,12 +65,11 @@ final class SetupTest {
     private List<String> allowed = List.of();
     private boolean oneWay;
     private boolean archives;
-    private Terminal terminal = question -> Optional.empty();
 
     private SetupReport setup() {
         SetupOptions options = new SetupOptions(
                 "east", "west", TopicPatterns.parse(topics), settings, allowed, principals, "", oneWay, archives);
-        return new Setup(options, Layout.of(dir.resolve("my site"), Optional.empty()), Map.of(), terminal)
+        return new Setup(options, Layout.of(dir.resolve("my site"), Optional.empty()), Map.of())
                 .write(east.facts(), west.facts());
     }
 
@@ -420,14 +418,12 @@ final class SetupTest {
     }
 
     @Test
-    void theOffsetGapIsRequestedOnceAndNeverGuessed() {
-        assertThat(setup().steps().get(0).text()).startsWith("Choose the offset gap");
-        assertThat(site("mirrors.yaml")).content().doesNotContain("offset.gap");
-        terminal = question -> Optional.of("yes");
-        assertThatThrownBy(this::setup).hasMessageContaining("failover.offset.gap");
-        terminal = question -> Optional.of("5000");
+    void theOffsetGapNeedsNoChoiceAndAnEarlierOneIsKept() {
         assertThat(setup().print()).doesNotContain("offset gap");
-        terminal = question -> Optional.of("0");
+        assertThat(site("mirrors.yaml")).content().doesNotContain("offset.gap");
+        settings.put("failover.offset.gap", "5000");
+        setup();
+        settings.clear();
         setup();
         assertThat(site("mirrors.yaml")).content().containsPattern("failover.offset.gap: \"?5000");
     }

@@ -151,7 +151,6 @@ final class ReadinessCommandTest {
         Stream.of(
                         Precaution.ACLS,
                         Precaution.USERS,
-                        Precaution.OFFSET_GAP,
                         Precaution.MIN_ISR,
                         Precaution.QUOTAS,
                         Precaution.FAILBACK,

@@ -143,6 +143,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         for (String name : touched) {
             news.put(name, view.mirror(name).map(definition -> MirrorInfo.of(view, name, definition)));
         }
+        marks.changed(view, records);
         news.forEach((name, info) -> marks.configure(name, info.map(MirrorInfo::settings)));
         if (!news.isEmpty()) {
             parts.node().post(() -> mirrors(news));

@@ -53,7 +53,10 @@ final class MarkEffects {
     }
 
     private boolean omits(MirrorPartition partition, Effect.PutMark effect, boolean stateLog) {
-        return effect.gap() == OffsetGaps.LOSSLESS || policy.selects(partition, stateLog);
+        // A gap needs its marks, and wins: a skipped record is worse than a visible extra one.
+        return effect.gap() == OffsetGaps.LOSSLESS
+                || (effect.gap() == 0 && policy.isDelivered(partition))
+                || policy.selects(partition, stateLog);
     }
 
     private CompletableFuture<Event> put(MirrorPartition partition, Effect.PutMark effect, long deadlineNs) {

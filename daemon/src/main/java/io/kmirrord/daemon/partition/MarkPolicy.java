@@ -4,10 +4,15 @@ package io.kmirrord.daemon.partition;
 import io.kmirrord.statemachine.settings.MarkSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.BadPatternException;
 import io.kmirrord.statetopic.TopicPatterns;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +24,28 @@ final class MarkPolicy {
     private record Selection(boolean stateLogs, TopicPatterns topics, TopicNames names) {}
 
     private final Map<String, Selection> byMirror = new ConcurrentHashMap<>();
+    private final Set<RecordKey.MarkDelivery> delivered = ConcurrentHashMap.newKeySet();
+
+    /** Follows the changes of a view; all its records if the list is empty. */
+    void changed(StateView view, List<StateRecord> records) {
+        if (records.isEmpty()) {
+            delivered.removeIf(key -> view.get(key).isEmpty());
+        }
+        for (StateRecord record : records.isEmpty() ? view.records() : records) {
+            if (record.key() instanceof RecordKey.MarkDelivery key) {
+                if (view.get(key).isPresent()) {
+                    delivered.add(key);
+                } else {
+                    delivered.remove(key);
+                }
+            }
+        }
+    }
+
+    /** Returns whether a client was seen that would deliver the partition's mark as a message. */
+    boolean isDelivered(MirrorPartition partition) {
+        return delivered.contains(new RecordKey.MarkDelivery(partition.id().mirror(), partition.topic()));
+    }
 
     /** Applies a mirror's settings; empty if the mirror is deleted or its settings are unusable, so that its stops write the mark. */
     void configure(String mirror, Optional<MirrorSettings> settings) {

@@ -15,6 +15,10 @@ import io.kmirrord.statemachine.Event;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.view.MarkDelivery;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StateView;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -90,6 +94,30 @@ final class MarkEffectsTest {
                 .isEqualTo(LMO);
         lastBatch.putShort(ATTRIBUTES, (short) 0x30).putLong(PRODUCER_ID, 7);
         assertThat(putWithGap(OffsetGaps.LOSSLESS, ORDINARY)).isEqualTo(LMO);
+    }
+
+    @Test
+    void aClientThatDeliversTheMarkPreventsItUnlessAGapNeedsIt() {
+        StateView view = new StateView();
+        StateRecord seen =
+                new StateRecord(new RecordKey.MarkDelivery("west", "west.log"), new MarkDelivery("kafka-go", 1));
+        view.apply(seen);
+        policy.changed(view, List.of());
+        assertThat(put(ORDINARY)).isEqualTo(OMITTED);
+
+        StateRecord removed = new StateRecord(seen.key(), null);
+        view.apply(removed);
+        policy.changed(view, List.of(removed));
+        assertThat(put(ORDINARY)).isEqualTo(LMO);
+
+        view.apply(seen);
+        policy.changed(view, List.of(seen));
+        bridge.rule(request -> request instanceof Request.MarkGap
+                ? new Response.Marks(LMO, LMO + 5_000)
+                : request instanceof Request.DescribeStop ? ORDINARY : null);
+        bridge.log(PARTITION.bridgeId()).end(LMO + 5_001);
+        assertThat(marks.put(PARTITION, new Effect.PutMark(ID, LMO, 5_000)).join())
+                .isEqualTo(new Event.MarkPut(ID, LMO + 5_000, 5_000));
     }
 
     @Test

@@ -7,13 +7,13 @@ import io.kmirrord.it.claims.Ledger.Position;
 import io.kmirrord.it.claims.Ledger.Written;
 import io.kmirrord.it.fixture.Console;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.IsolationLevel;
@@ -189,11 +189,12 @@ record Checker(Flow flow) {
                     flow.source().offset(partition, OffsetSpec.earliest()),
                     flow.destination().offset(partition, OffsetSpec.earliest()));
             boolean compacted = partition.topic().endsWith(Writers.COMPACTED);
-            LongStream.range(start, end)
-                    .mapToObj(offset -> new Position(partition, offset))
+            Stream.concat(active.keySet().stream(), follower.keySet().stream())
+                    .filter(position -> position.partition().equals(partition))
+                    .filter(position -> position.offset() >= start && position.offset() < end)
                     .filter(position -> !compacted || (active.containsKey(position) && follower.containsKey(position)))
                     .filter(position -> !Objects.equals(active.get(position), follower.get(position)))
-                    .findFirst()
+                    .min(Comparator.comparingLong(Position::offset))
                     .ifPresent(position -> differences.add("another record at " + position));
         }
         return differences;

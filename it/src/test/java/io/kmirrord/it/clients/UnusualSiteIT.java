@@ -36,7 +36,7 @@ final class UnusualSiteIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    void theRehearsalSucceedsAndThePrintedSettingKeepsTheMarkOutOfTheLog() throws Exception {
+    void theRehearsalSucceedsAndAStopWithoutAGapOmitsTheMark() throws Exception {
         MirrorFixture fixture = startWithADeadFirstAddress();
         TopicPartition orders = new TopicPartition("orders", 0);
         Records.create(fixture.source(), "orders", 1, 1);
@@ -57,19 +57,9 @@ final class UnusualSiteIT {
             assertThat(item(check, "rehearsal").path("status").asText())
                     .as(check.out())
                     .isEqualTo("READY");
-            JsonNode mark = item(check, "mark");
-            assertThat(mark.at("/others/0").asText()).as(check.out()).isEqualTo("kafka-go in group shop");
-            String topics = mark.at("/settings/unmarked.topics").asText();
-            assertThat(check.json().at("/readiness/command").asText()).contains("--set unmarked.topics=orders");
-
-            run(fixture, "config", fixture.mirror(), "--set", "unmarked.topics=" + topics);
-            Console again = run(fixture, "check", fixture.mirror(), "-o", "json");
-            assertThat(item(again, "mark").path("status").asText())
-                    .as(again.out())
-                    .isEqualTo("READY");
         }
 
-        run(fixture, "failover", fixture.mirror(), "--yes");
+        run(fixture, "stop", fixture.mirror(), "--yes");
         Records.write(fixture.destination(), orders, 1, "after");
         assertThat(fixture.destinationOffsets().require(orders).highWatermark()).isEqualTo(RECORDS + 1);
     }

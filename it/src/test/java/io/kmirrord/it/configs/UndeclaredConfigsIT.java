@@ -147,7 +147,7 @@ class UndeclaredConfigsIT {
     @Test
     void aFormerSourceKeepsTheKeysOfATopicThatBecameCompactedAfterTheFailover() {
         Records.create(sites.cluster("west"), "keys", 1, 1);
-        sites.run(ExitCode.OK, "--cluster east create keys --source west --topics keys");
+        sites.run(ExitCode.OK, "--cluster east create keys --source west --topics keys --set failover.offset.gap=0");
         sites.run(ExitCode.OK, "--cluster east start keys");
 
         sites.run(ExitCode.OK, "--cluster east failover keys --yes");

@@ -57,7 +57,7 @@ final class DefaultOpeningsIT {
         sites.run(ExitCode.OK, "west switchover planned --yes");
         write(sites.west(), PLANNED, 1, "c");
         sites.awaitEqual(PLANNED, 1, 2);
-        sites.run(ExitCode.OK, "east promote west-planned --yes --quiet-period 1s");
+        sites.run(ExitCode.OK, "east promote west --yes --quiet-period 1s");
         assertThat(offsets(sites.east(), 1, PLANNED)).containsExactly(0L, 1L, 2L);
 
         // West's next record takes the offset at which east has opened, so only the state shows that it is west's own.

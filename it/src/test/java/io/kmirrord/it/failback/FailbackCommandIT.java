@@ -58,7 +58,7 @@ final class FailbackCommandIT {
                 "west.bootstrap.servers=" + westServers + "\neast.bootstrap.servers=" + eastServers + "\n");
         Records.create(west.cluster(), ORDERS.topic(), 1, 1);
         Records.write(west.cluster(), ORDERS, 100, "common");
-        run(ExitCode.OK, "--cluster east create west --source west --topics t-.* --check");
+        run(ExitCode.OK, "--cluster east create west --source west --topics t-.* --set failover.offset.gap=0 --check");
         run(ExitCode.OK, "--cluster east start west");
         awaitEqual(east, "west", ORDERS, 100);
     }

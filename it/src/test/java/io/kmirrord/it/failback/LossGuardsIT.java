@@ -52,7 +52,9 @@ final class LossGuardsIT {
         write(sites.west(), expired, 0, "a", "b");
         Records.write(sites.west().cluster(), chained, 1_000, 10);
         String settings = " --source west --set replication.factor=1 --topics ";
-        sites.run(ExitCode.OK, "east create west" + settings + "t-.* --set source.shrink.delay.ms=0");
+        sites.run(
+                ExitCode.OK,
+                "east create west" + settings + "t-.* --set source.shrink.delay.ms=0 --set failover.offset.gap=0");
         sites.run(ExitCode.OK, "east create upstream" + settings + "chained");
         sites.run(ExitCode.OK, "east start west");
         sites.run(ExitCode.OK, "east start upstream");

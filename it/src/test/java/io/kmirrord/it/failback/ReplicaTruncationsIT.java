@@ -66,7 +66,10 @@ final class ReplicaTruncationsIT {
     }
 
     private static void failOverAt(TopicPartition partition, long end) {
-        sites.run(ExitCode.OK, "east create " + partition.topic() + " --source west --set replication.factor=1");
+        sites.run(
+                ExitCode.OK,
+                "east create " + partition.topic()
+                        + " --source west --set replication.factor=1 --set failover.offset.gap=0");
         sites.run(ExitCode.OK, "east start " + partition.topic() + " --topics " + partition.topic());
         awaitEnd(sites.east(), partition, end);
         sites.run(ExitCode.OK, "east failover " + partition.topic() + " --yes");

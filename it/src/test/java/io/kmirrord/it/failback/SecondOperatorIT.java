@@ -47,7 +47,9 @@ final class SecondOperatorIT {
         TopicPartition partition = new TopicPartition(topic, 0);
         Records.create(sites.cluster("west"), topic, 1, 1);
         Records.write(sites.cluster("west"), partition, 10, "common");
-        run(ExitCode.OK, "east create " + mirror + " --source west --topics " + topic + ".*");
+        run(
+                ExitCode.OK,
+                "east create " + mirror + " --source west --topics " + topic + ".* --set failover.offset.gap=0");
         run(ExitCode.OK, "east start " + mirror);
         awaitEnd(sites.site("east"), partition, 10);
         run(ExitCode.OK, "east pause " + mirror);

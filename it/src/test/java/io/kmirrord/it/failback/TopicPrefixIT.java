@@ -57,7 +57,8 @@ final class TopicPrefixIT {
         Records.write(sites.cluster("west"), ORDERS, RECORDS, RECORD_BYTES);
         Records.create(north, "orders", 1, 1);
         Records.write(north, ORDERS, 50, "north");
-        ok("--cluster east create west --source west --set topic.prefix=west. --topics .* --check");
+        ok(
+                "--cluster east create west --source west --set topic.prefix=west. --set failover.offset.gap=0 --topics .* --check");
         ok("--cluster east create north --source north --set topic.prefix=north. --topics north.orders --check");
         ok("--cluster east start west");
         ok("--cluster east start north");
@@ -207,7 +208,7 @@ final class TopicPrefixIT {
 
         assertThat(ok("--cluster east failback west --yes --active west")).doesNotContain("created mirror");
 
-        awaitEqual("east", "west", WEST_ORDERS, RECORDS + 42);
+        awaitEqual("east", "west", WEST_ORDERS, RECORDS + 41);
         awaitEqual("east", "north", NORTH_ORDERS, 50);
     }
 }

@@ -290,6 +290,8 @@ class RewindIT {
                 forth.mirror(),
                 "--topics",
                 "rescued",
+                "--offset-gap",
+                "0",
                 "--yes",
                 file.toString());
         assertThat(run.out()).as("%s", run).contains("all partitions are open");

@@ -119,7 +119,6 @@ final class ReadinessIT {
         soon().untilAsserted(() ->
                 assertThat(run("mirrorctl --cluster east describe west")).doesNotContain("Not ready for a disaster"));
         assertThat(openItems()).isZero();
-        requireWarningsAboutAGap();
         return printed(first, "use `(.*?)` in a disaster").get(0);
     }
 
@@ -129,15 +128,6 @@ final class ReadinessIT {
                 .as(report)
                 .containsAll(counts);
         assertThat(report).contains("ok: 7 topics, 1 broker");
-    }
-
-    /** The store's changelog is compacted and has one partition, so it also looks like a state log. */
-    private static void requireWarningsAboutAGap() throws Exception {
-        run("mirrorctl --cluster east config west --set failover.offset.gap=1000000000");
-        soon().untilAsserted(() -> assertThat(run("mirrorctl --cluster east check west --all"))
-                .containsPattern("changelogs: .*a second Streams instance gets no task.*orders-app-total-changelog")
-                .containsPattern("state-logs: .*orders-app-total-changelog"));
-        run("mirrorctl --cluster east config west --set failover.offset.gap=0");
     }
 
     private static void follow(String report) throws Exception {

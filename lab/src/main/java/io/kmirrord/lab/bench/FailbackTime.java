@@ -183,7 +183,7 @@ final class FailbackTime implements Benchmark {
         private void mirror(Side west, Side east) {
             topics.create(west.admin());
             topics.write(west.cluster(), kindAt(0), 1);
-            mirrorctl.accept(east, "create west --source west --set replication.factor=1");
+            mirrorctl.accept(east, "create west --source west --set replication.factor=1 --set failover.offset.gap=0");
             mirrorctl.accept(east, "start west --topics wide-.*");
             topics.awaitEnds(east.admin(), 1);
             if (!size.equals(LARGE)) {

@@ -69,7 +69,7 @@ final class MoveSite {
     Observed firstFailback() {
         eastTopics.spread(topic, wide.partitions().size(), REPLICAS);
         fill();
-        installed.accept(west, "create east --source east --set replication.factor=1");
+        installed.accept(west, "create east --source east --set replication.factor=1 --set failover.offset.gap=0");
         installed.accept(west, "start east --topics " + topic);
         return loseTailAndFailBack(installed);
     }

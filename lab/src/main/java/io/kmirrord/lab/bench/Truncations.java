@@ -197,7 +197,7 @@ final class Truncations implements Benchmark {
             eastTopics.spread(topic, shape.partitions(), REPLICAS);
             eastTopics.spread(PAUSED, 1, REPLICAS);
             long common = fill(east);
-            pair.change(west, "create east --source east --set replication.factor=1");
+            pair.change(west, "create east --source east --set replication.factor=1 --set failover.offset.gap=0");
             pair.change(west, "start east --topics " + topic + "," + PAUSED);
             wide.awaitEnds(west.admin(), common);
             pair.change(west, "pause east --topics " + topic);

@@ -73,22 +73,6 @@ public enum Risk {
             Status.OPEN,
             "applications could fail, because the destination's brokers have other settings",
             "follow each step, and add broker-settings:KEY to check.dismissed once no application relies on the source's value"),
-    STATE_LOG_WITHOUT_GAP(
-            Status.OPEN,
-            "these look like state logs and get no offset gap, so Flink or Spark would skip records",
-            "list those of registries, Connect and Debezium in unmarked.topics; if others remain, set unmarked.state.logs=false"),
-    REUSED_OFFSETS(
-            Status.OPEN,
-            "groups commit without joining, as Flink does, and could skip new records",
-            "leave an offset gap, or set failover.offset.gap=0 if they store no offsets outside Kafka"),
-    MARK_DELIVERED(
-            Status.OPEN,
-            "these clients would deliver the mark of a stop to their applications as a message",
-            "list their topics in unmarked.topics, or have the applications skip the key 00 00 00 07"),
-    MARK_DELIVERED_WITH_GAP(
-            Status.OPEN,
-            "these clients would deliver the mark of a stop to their applications as a message",
-            "have the applications skip the key 00 00 00 07, or list the topics in unmarked.topics if they need no offset gap"),
     GROUP_ON_BOTH(
             Status.OPEN,
             "groups run on both clusters, so the sync could make them skip records",
@@ -106,10 +90,6 @@ public enum Risk {
             "a client could create a topic before the mirror does, which then is not replicated",
             "set auto.create.topics.enable=false on these destination brokers, and restart them"),
     QUOTAS_MISSING(Status.OPEN, "these clients would lack their quotas", "create the quotas"),
-    IDLE_CHANGELOGS(
-            Status.OPEN,
-            "after an offset gap, a second Streams instance gets no task until each partition is written",
-            "keep the topics of Kafka Streams in a mirror without an offset gap"),
     NO_SOURCE_STATE(
             Status.OPEN,
             "the source has no state topic, so it cannot mirror this cluster",
@@ -146,10 +126,6 @@ public enum Risk {
             Status.OPEN,
             "no drill is recorded, so the applications are untested on this cluster",
             "run `mirrorctl failover MIRROR --drill --topics TOPIC`, test, and run `mirrorctl end-drill MIRROR --topics TOPIC`"),
-    EXTERNAL_OFFSETS(
-            Status.UNKNOWN,
-            "applications that store offsets outside Kafka, such as Spark, would skip records",
-            "set failover.offset.gap=1000000000 if you have any, and otherwise failover.offset.gap=0"),
     ACLS_NOT_COMPARABLE(
             Status.UNKNOWN,
             "the source's ACLs do not show what applications need on the destination",

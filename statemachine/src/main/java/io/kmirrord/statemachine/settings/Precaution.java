@@ -23,14 +23,10 @@ public enum Precaution {
     ACLS,
     USERS,
     BROKER_SETTINGS,
-    STATE_LOGS,
-    OFFSET_GAP,
-    MARK,
     GROUPS,
     MIN_ISR,
     AUTO_CREATE,
     QUOTAS,
-    CHANGELOGS,
     FAILBACK,
     SWITCHOVER,
     DRILL,
@@ -42,6 +38,9 @@ public enum Precaution {
 
     /** Precedes the key in an entry of {@link #DISMISSED} that dismisses one broker config or feature. */
     public static final String BROKER_KEY = "broker-settings:";
+
+    /** Items of earlier releases, which {@link #DISMISSED} still accepts. */
+    private static final Set<String> FORMER = Set.of("state-logs", "offset-gap", "mark", "changelogs");
 
     /** Returns the name for operators, such as {@code min-isr}. */
     public String word() {
@@ -84,7 +83,8 @@ public enum Precaution {
                 .filter(Precaution::isDismissible)
                 .map(Precaution::word)
                 .toList();
-        if (!words(text).stream().allMatch(word -> accepted.contains(word) || isBrokerKey(word))) {
+        if (!words(text).stream()
+                .allMatch(word -> accepted.contains(word) || FORMER.contains(word) || isBrokerKey(word))) {
             throw new IllegalArgumentException("'" + text + "'; accepted: one or more of " + String.join(", ", accepted)
                     + ", " + BROKER_KEY + "KEY, comma-separated");
         }

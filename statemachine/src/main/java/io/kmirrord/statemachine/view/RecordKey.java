@@ -124,6 +124,9 @@ public sealed interface RecordKey {
     /** The use of a topic by the source's transactions; its writer is the mirror's coordinator. */
     record TransactionUse(String mirror, String topic) implements OfTopic {}
 
+    /** A client of the topic would deliver the mark; its writer is the mirror's coordinator. */
+    record MarkDelivery(String mirror, String topic) implements OfTopic {}
+
     /** The mirror's journal was switched on automatically; its writer is the mirror's coordinator. */
     record JournalStart(String mirror) implements OfMirror {}
 

@@ -18,6 +18,7 @@ final class RecordTypes {
             entry(RecordKey.OperationOutcome.class, RecordValue.Outcome.class),
             entry(RecordKey.RestoredFrom.class, RecordValue.RestoredFrom.class),
             entry(RecordKey.Salvage.class, RecordValue.Salvage.class),
+            entry(RecordKey.MarkDelivery.class, MarkDelivery.class),
             entry(RecordKey.Lineage.class, RecordValue.Lineage.class),
             entry(RecordKey.GroupSync.class, RecordValue.GroupSync.class),
             entry(RecordKey.ShareGroupSync.class, RecordValue.GroupSync.class),

@@ -40,6 +40,7 @@ public sealed interface RecordValue
     /** The last value of a key wins, as in compaction: a clock can be set back. The time only orders different keys. */
     sealed interface Dated extends RecordValue
             permits Lineage,
+                    MarkDelivery,
                     TransactionUse,
                     JournalStart,
                     SyncReport,

@@ -35,6 +35,7 @@ import io.kmirrord.statemachine.view.DrillEnd;
 import io.kmirrord.statemachine.view.DrillOffsets;
 import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.JournalStart;
+import io.kmirrord.statemachine.view.MarkDelivery;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.ReplicaOrder;
@@ -336,6 +337,7 @@ final class StateCodecTest {
                 new StateRecord(new RecordKey.Request("west", "rpo-3"), new DaemonRequest.RpoCheck(2, 5, true, 9)),
                 new StateRecord(
                         new RecordKey.TransactionUse("west", "orders"), new TransactionUse(5, true, "input", 9)),
+                new StateRecord(new RecordKey.MarkDelivery("west", "orders"), new MarkDelivery("kafka-go", 9)),
                 new StateRecord(new RecordKey.JournalStart("west"), new JournalStart(5, 9)),
                 new RpoPolicy(List.of(new RpoPolicy.Rule("pay.*", 60_000, 600_000))).record("west"),
                 new StateRecord(

@@ -2,12 +2,10 @@
 package io.kmirrord.daemon.coordinator.readiness;
 
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -32,12 +30,5 @@ record ReadinessFacts(Map<String, String> config, List<String> excludes, Set<Str
     /** Returns the settings, which must be valid. */
     MirrorSettings settings() {
         return MirrorSettings.usable(config).orElseThrow();
-    }
-
-    /** Returns the offset gap; empty until the operator has chosen one, or 0. The settings must be valid. */
-    Optional<Long> gap() {
-        return Optional.ofNullable(config.get(OffsetGaps.SETTING))
-                .filter(text -> !text.isBlank())
-                .map(text -> OffsetGaps.parse(text.strip()));
     }
 }

@@ -106,6 +106,9 @@ public final class ReadinessJob {
         evaluated = facts;
         evaluatedNanos = calls.parts().nanos().getAsLong();
         summary = new ReadinessSummary(true, words(items, Risk.Status.OPEN), words(items, Risk.Status.UNKNOWN));
+        if (!facts.running().isEmpty() && MirrorSettings.usable(facts.config()).isPresent()) {
+            new MarkReaders(reads).record();
+        }
         return items;
     }
 
@@ -143,11 +146,7 @@ public final class ReadinessJob {
             case USERS -> new AccountRules(reads).users();
             case BROKER_SETTINGS -> new BrokerRules(reads).settings();
             case QUOTAS -> new AccountRules(reads).quotas();
-            case STATE_LOGS -> consumers.stateLogs();
-            case OFFSET_GAP -> consumers.offsetGap();
-            case MARK -> new MarkReaders(reads, consumers).item();
             case GROUPS -> consumers.groups();
-            case CHANGELOGS -> consumers.changelogs();
             case MIN_ISR -> new ClusterRules(reads).minInSync();
             case AUTO_CREATE -> new ClusterRules(reads).autoCreation();
             case FAILBACK -> new ClusterRules(reads).failback();

@@ -22,9 +22,11 @@ import io.kmirrord.statemachine.settings.AclRule;
 import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.MarkDelivery;
 import io.kmirrord.statemachine.view.ReadinessSummary;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.AclScope;
 import java.time.Duration;
 import java.util.HashMap;
@@ -133,16 +135,7 @@ final class ReadinessJobTest {
         assertThat(job.summary().open()).containsExactly("transactions", "order", "auto-create", "drill");
         assertThat(job.summary().unknown())
                 .containsExactly(
-                        "topics",
-                        "acls",
-                        "users",
-                        "broker-settings",
-                        "offset-gap",
-                        "mark",
-                        "min-isr",
-                        "quotas",
-                        "failback",
-                        "switchover");
+                        "topics", "acls", "users", "broker-settings", "min-isr", "quotas", "failback", "switchover");
     }
 
     @Test
@@ -259,20 +252,13 @@ final class ReadinessJobTest {
         assertThat(job.summary().open()).contains("users").doesNotContain("drill");
     }
 
-    @Test
-    void aSuggestedGapComesWithItsSideEffects() {
-        topic("app-store-changelog", Desired.MIRRORING);
-        site.configs.set("orders", "cleanup.policy", "compact");
-        expect(Precaution.OFFSET_GAP, Risk.EXTERNAL_OFFSETS);
-        expect(Precaution.STATE_LOGS, Risk.NONE);
-        expect(Precaution.CHANGELOGS, Risk.NONE);
-        source.fake().commit("flink", new TopicPartition("orders", 0), new CommittedOffset(1, 0, ""));
-        expect(Precaution.CHANGELOGS, Risk.IDLE_CHANGELOGS, "app-store-changelog");
-        set(expect(Precaution.OFFSET_GAP, Risk.REUSED_OFFSETS, "orders").settings());
-        expect(Precaution.OFFSET_GAP, Risk.NONE);
-        expect(Precaution.STATE_LOGS, Risk.STATE_LOG_WITHOUT_GAP, "orders");
-        set(Map.of("unmarked.topics", "orders"));
-        expect(Precaution.STATE_LOGS, Risk.NONE);
+    private List<String> withMarkDelivered(String library) {
+        evaluate(60_000);
+        return site.topic.read(StateView::records).join().stream()
+                .filter(record -> record.value() instanceof MarkDelivery seen
+                        && seen.library().equals(library))
+                .map(record -> ((RecordKey.MarkDelivery) record.key()).topic())
+                .toList();
     }
 
     @ParameterizedTest
@@ -282,9 +268,8 @@ final class ReadinessJobTest {
         "kafka-python-1.4.7, kafka-python",
         "kafka-python-2.0.2-dev, kafka-python"
     })
-    void aClientThatDeliversTheMarkIsOpenUntilItsTopicsAreUnmarked(String clientId, String library) {
+    void theTopicsOfAClientThatDeliversTheMarkAreRecordedPermanently(String clientId, String library) {
         topic("clicks", Desired.MIRRORING);
-        set(Map.of("unmarked.topics", "views-.*"));
         source.fake().kind("shop", GroupList.Kind.ACTIVE);
         source.fake().commit("shop", new TopicPartition("clicks", 0), new CommittedOffset(1, 0, ""));
         source.fake().join("shop");
@@ -295,48 +280,25 @@ final class ReadinessJobTest {
                         new GroupMember(
                                 clientId,
                                 Set.of(new TopicPartition("orders", 0), new TopicPartition("unmirrored", 0))));
-        ReadinessItem item = expect(Precaution.MARK, Risk.MARK_DELIVERED, "clicks", "orders");
-        assertThat(item.others().names()).containsExactly(library + " in group shop");
-        assertThat(item.settings()).isEqualTo(Map.of("unmarked.topics", "views-.*,clicks,orders"));
-        set(item.settings());
-        expect(Precaution.MARK, Risk.NONE);
-    }
-
-    private void readOrders(String clientId) {
-        source.fake().kind("shop", GroupList.Kind.ACTIVE);
-        source.fake().member("shop", new GroupMember(clientId, Set.of(new TopicPartition("orders", 0))));
+        assertThat(withMarkDelivered(library)).containsExactlyInAnyOrder("clicks", "orders");
+        site.source.fail(new IllegalStateException("down"));
+        assertThat(withMarkDelivered(library)).containsExactlyInAnyOrder("clicks", "orders");
     }
 
     @Test
-    void otherClientsAndStateLogsNeedNoSetting() {
+    void clientsThatSkipTheMarkAreNotRecorded() {
+        source.fake().kind("shop", GroupList.Kind.ACTIVE);
         for (String clientId :
                 List.of("kafka-python-2.0.6", "kafka-python-2.1.0", "kafka-python-10.0.0", "sarama", "")) {
-            readOrders(clientId);
-            expect(Precaution.MARK, Risk.NONE);
+            source.fake().member("shop", new GroupMember(clientId, Set.of(new TopicPartition("orders", 0))));
+            assertThat(withMarkDelivered("kafka-python")).as(clientId).isEmpty();
         }
-        readOrders("kafka-python-2.0.2");
-        site.configs.set("orders", "cleanup.policy", "compact");
-        expect(Precaution.MARK, Risk.NONE);
-        set(Map.of("unmarked.state.logs", "false"));
-        expect(Precaution.MARK, Risk.MARK_DELIVERED, "orders");
     }
 
     @Test
-    void theOperatorChoosesBetweenAnOffsetGapAndOmittingTheMark() {
-        readOrders("kafka-python-2.0.2");
-        set(Map.of("failover.offset.gap", "1000"));
-        ReadinessItem item = expect(Precaution.MARK, Risk.MARK_DELIVERED_WITH_GAP, "orders");
-        assertThat(item.settings()).isEmpty();
-        assertThat(item.steps())
-                .extracting(ReadinessItem.Step::text)
-                .containsExactly("mirrorctl config m --set unmarked.topics=orders");
-    }
-
-    @Test
-    void theClientsOfAGroupThatCannotBeDescribedAreUnknown() {
-        source.fake().kind("shop", GroupList.Kind.ACTIVE);
-        source.fake().deny("shop");
-        expect(Precaution.MARK, Risk.SOURCE_DENIED);
+    void theItemsOfEarlierReleasesCanStillBeDismissed() {
+        set(Map.of(Precaution.DISMISSED, "state-logs,offset-gap,mark,changelogs,drill"));
+        expect(Precaution.DRILL, Risk.ACCEPTED);
     }
 
     @Test
