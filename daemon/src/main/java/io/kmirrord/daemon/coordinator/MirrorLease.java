@@ -25,6 +25,7 @@ import io.kmirrord.daemon.coordinator.watch.InSyncCheck;
 import io.kmirrord.daemon.coordinator.watch.LineageWatch;
 import io.kmirrord.daemon.coordinator.watch.LocalTopics;
 import io.kmirrord.daemon.coordinator.watch.LostBeginnings;
+import io.kmirrord.daemon.coordinator.watch.MinInSyncRaise;
 import io.kmirrord.daemon.coordinator.watch.MissingUsers;
 import io.kmirrord.daemon.coordinator.watch.OrphanedLimits;
 import io.kmirrord.daemon.coordinator.watch.PeriodicCheck;
@@ -162,6 +163,7 @@ final class MirrorLease implements AutoCloseable {
 
     private void scheduleChecks() {
         topics.after(FIRST, regular("check of the standby", standby::run));
+        drift.after(FIRST, regular("min.insync.replicas of open topics", new MinInSyncRaise(calls)::run));
         drift.after(FIRST, regular("compaction holds of drills", new DrillHolds(calls)::run));
         topics.after(FIRST, regular("check of tombstone retention", new SourceTombstones(calls)::run));
         drift.after(FIRST, request("check of failback deadlines", new FailbackDeadlines(calls)::run));

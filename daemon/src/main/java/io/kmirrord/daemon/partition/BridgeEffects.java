@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,9 +45,17 @@ final class BridgeEffects {
     private static final int CONTROL_BATCHES_BYTES = 1 << 12;
 
     private final BridgeClient bridge;
+    private final BooleanSupplier upgraded;
 
+    /** For callers that write no mark, or that cannot know the other nodes' releases. */
     BridgeEffects(BridgeClient bridge) {
+        this(bridge, () -> true);
+    }
+
+    /** @param upgraded whether every bridge of the cluster can read a mark without a max timestamp */
+    BridgeEffects(BridgeClient bridge, BooleanSupplier upgraded) {
         this.bridge = bridge;
+        this.upgraded = upgraded;
     }
 
     /** Includes the whole leader epoch history, which can fill the bridge's output if many partitions request it. */
@@ -284,7 +293,8 @@ final class BridgeEffects {
 
     /** Writes the two marks of an offset gap.  */
     CompletableFuture<Event> putGap(MirrorPartition partition, EffectId id, long gap) {
-        Request request = new Request.MarkGap(partition.ref(id), partition.bridgeId(), id.leaderEpoch(), gap);
+        Request request = new Request.MarkGap(
+                partition.ref(id), partition.bridgeId(), id.leaderEpoch(), gap, !upgraded.getAsBoolean());
         return bridge.send(request, Response.Marks.class)
                 .thenCompose(marks -> await(partition, id, marks.last() + 1)
                         .thenApply(awaited -> new Event.MarkPut(id, marks.last(), marks.gap())));
@@ -296,7 +306,10 @@ final class BridgeEffects {
                         ? CompletableFuture.completedFuture(present.get())
                         : bridge.send(
                                         new Request.ResetMark(
-                                                partition.ref(id), partition.bridgeId(), id.leaderEpoch()),
+                                                partition.ref(id),
+                                                partition.bridgeId(),
+                                                id.leaderEpoch(),
+                                                !upgraded.getAsBoolean()),
                                         Response.Marked.class)
                                 .thenApply(Response.Marked::offset))
                 .thenCompose(

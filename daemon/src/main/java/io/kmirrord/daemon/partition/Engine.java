@@ -15,6 +15,7 @@ import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.Releases;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
@@ -128,6 +129,9 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
                     parts.pace().of(key.mirror()).interval().suspend(RoundRules.PLANNED_MOVE);
                 default -> {}
             }
+        }
+        if (records.isEmpty() || records.stream().anyMatch(record -> record.key() instanceof RecordKey.Heartbeat)) {
+            marks.upgraded(Releases.isUpgraded(view, parts.nowMs().getAsLong()));
         }
         // Changed desired states count too, because findings about another generation do not apply.
         found.addAll(touched);

@@ -40,7 +40,7 @@ final class MarkEffects {
 
     MarkEffects(BridgeClient bridge, MarkPolicy policy, Duration patience) {
         this.bridge = bridge;
-        this.local = new BridgeEffects(bridge);
+        this.local = new BridgeEffects(bridge, policy::isUpgraded);
         this.policy = policy;
         this.patience = patience;
     }

@@ -25,6 +25,7 @@ final class MarkPolicy {
 
     private final Map<String, Selection> byMirror = new ConcurrentHashMap<>();
     private final Set<RecordKey.MarkDelivery> delivered = ConcurrentHashMap.newKeySet();
+    private volatile boolean upgraded;
 
     /** Follows the changes of a view; all its records if the list is empty. */
     void changed(StateView view, List<StateRecord> records) {
@@ -45,6 +46,15 @@ final class MarkPolicy {
     /** Returns whether a client was seen that would deliver the partition's mark as a message. */
     boolean isDelivered(MirrorPartition partition) {
         return delivered.contains(new RecordKey.MarkDelivery(partition.id().mirror(), partition.topic()));
+    }
+
+    /** Notes whether every daemon and bridge of the cluster runs this release. */
+    void upgraded(boolean value) {
+        upgraded = value;
+    }
+
+    boolean isUpgraded() {
+        return upgraded;
     }
 
     /** Applies a mirror's settings; empty if the mirror is deleted or its settings are unusable, so that its stops write the mark. */

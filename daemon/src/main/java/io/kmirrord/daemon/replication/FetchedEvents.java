@@ -130,6 +130,7 @@ final class FetchedEvents {
                 last.leaderEpoch(),
                 bytes,
                 headers.size(),
-                last.maxTimestamp());
+                // The control batches of a stop have only a base timestamp.
+                last.maxTimestamp() < 0 ? last.baseTimestamp() : last.maxTimestamp());
     }
 }

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The state writes of a plain stop, and the waits for them. */
 final class StopWritesTest {
@@ -96,6 +98,21 @@ final class StopWritesTest {
         it.await(StateName.STOPPED);
 
         assertThat(written()).containsExactly("STOPPING REMOVING_FETCHER", "STOPPING OPENING", "STOPPED ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.7.0, true", "0.8.0, false"})
+    void theMarkHasAMaxTimestampOnlyWhileANodeNeedsIt(String release, boolean expected) {
+        it.topic.put(
+                new RecordKey.Heartbeat(2),
+                new RecordValue.Heartbeat(1, "host", release, true, System.currentTimeMillis(), ""));
+        leadUntilTheEpochIsRaised();
+        it.led(STOP_EPOCH);
+        it.await(StateName.STOPPED);
+
+        assertThat(it.bridge.requests(Request.ResetMark.class))
+                .extracting(Request.ResetMark::withMaxTimestamp)
+                .containsExactly(expected);
     }
 
     @Test

@@ -55,7 +55,6 @@ final class CompactedDrillIT {
         UnevenSites.write(sites.west(), witness, 0, "a", "b");
         sites.run(ExitCode.OK, "west failover " + topic + " --drill --yes");
         for (TopicPartition each : List.of(log, witness)) {
-            // The mark has the current time, which is minute 60.
             UnevenSites.write(sites.west(), each, 80, "b");
             UnevenSites.write(sites.west(), each, 82, "test");
         }

@@ -68,7 +68,7 @@ final class DrillIT {
         return partition;
     }
 
-    /** Opens a transaction with one record, whose timestamp is old enough for the marker to roll the segment. */
+    /** Opens a transaction with one record, which leaves no room for a marker in a segment of 1 MiB. */
     private static KafkaProducer<String, String> openTransaction(TopicPartition partition) throws Exception {
         Map<String, Object> configs = new HashMap<>(forth.source().client());
         configs.putAll(Map.of("transactional.id", partition.topic(), "transaction.timeout.ms", 900_000));
@@ -76,8 +76,7 @@ final class DrillIT {
                 new KafkaProducer<>(configs, new StringSerializer(), new StringSerializer());
         producer.initTransactions();
         producer.beginTransaction();
-        long hourAgo = System.currentTimeMillis() - Duration.ofHours(1).toMillis();
-        producer.send(new ProducerRecord<>(partition.topic(), 0, hourAgo, "key", "value"))
+        producer.send(new ProducerRecord<>(partition.topic(), 0, "key", "v".repeat(1_048_460)))
                 .get();
         return producer;
     }
@@ -167,6 +166,8 @@ final class DrillIT {
                         .configs(Map.of(
                                 "cleanup.policy",
                                 "compact",
+                                "segment.bytes",
+                                "1048576",
                                 "segment.ms",
                                 "600000",
                                 "min.cleanable.dirty.ratio",

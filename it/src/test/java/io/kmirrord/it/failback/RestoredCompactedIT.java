@@ -58,7 +58,6 @@ final class RestoredCompactedIT {
         sites.west().cluster().node(3).stop();
         sites.run(ExitCode.OK, "west failover --source east --yes");
         for (TopicPartition log : List.of(INTACT, REWRITTEN)) {
-            // The mark has the current time, which is minute 60.
             UnevenSites.write(sites.west(), log, 80, "b");
             UnevenSites.write(sites.west(), log, 82, "filler");
             for (int broker : List.of(1, 2)) {

@@ -163,17 +163,32 @@ public sealed interface Request {
                 : new EndOpen(ref, partition, leaderEpoch, List.copyOf(committedProducerIds));
     }
 
-    /** Appends the mark (MIRROR_PID_RESET). Invalidates the token. Response: {@link Response.Marked}. */
-    record ResetMark(MirrorRef ref, TopicIdPartition partition, int leaderEpoch) implements Request, Ordered {}
+    /**
+     * Appends the mark (MIRROR_PID_RESET). Invalidates the token. Response: {@link Response.Marked}.
+     *
+     * @param withMaxTimestamp whether the batch header gets the max timestamp, from which a bridge of 0.7.0 reads the time of the stop.
+     *     It changes the segment's retention (hazards.md#timestamps-of-a-stop). Always true in wire version 1
+     */
+    record ResetMark(MirrorRef ref, TopicIdPartition partition, int leaderEpoch, boolean withMaxTimestamp)
+            implements Request, Ordered {
+        public ResetMark(MirrorRef ref, TopicIdPartition partition, int leaderEpoch) {
+            this(ref, partition, leaderEpoch, false);
+        }
+    }
 
     /**
      * As {@link ResetMark}, with a second mark {@code gap} offsets after the first. Idempotent. Response: {@link Response.Marks}.
      *
      * @param gap 1 to {@link #MAX_GAP}
      */
-    record MarkGap(MirrorRef ref, TopicIdPartition partition, int leaderEpoch, long gap) implements Request, Ordered {
+    record MarkGap(MirrorRef ref, TopicIdPartition partition, int leaderEpoch, long gap, boolean withMaxTimestamp)
+            implements Request, Ordered {
         /** Both marks must fit into one segment, whose index has 31 bits for an offset. */
         public static final long MAX_GAP = 2_000_000_000;
+
+        public MarkGap(MirrorRef ref, TopicIdPartition partition, int leaderEpoch, long gap) {
+            this(ref, partition, leaderEpoch, gap, false);
+        }
     }
 
     /**

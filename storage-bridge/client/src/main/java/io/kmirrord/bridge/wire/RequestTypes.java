@@ -24,7 +24,7 @@ import java.util.UUID;
  * 10 READ                  partition, int64 offset, int32 max bytes
  * 11 SET_LOG_START         mirror, partition, int32 leader epoch, int64 offset
  * 12 ABORT_OPEN            mirror, partition, int32 leader epoch
- * 13 RESET_MARK            mirror, partition, int32 leader epoch
+ * 13 RESET_MARK            mirror, partition, int32 leader epoch; since version 2: bool with max timestamp
  * 14 PUT_FENCE             uuid topic id, fence
  * 15 CREATE_TOPIC          uuid topic id, text name, int32 partitions, int16 replication factor,
  *                          int32 first leader epoch, map of text to text configs, fence
@@ -45,7 +45,7 @@ import java.util.UUID;
  * 30 PUT_RPO_LIMIT         text limit, list of uuid topic id
  * 31 DESCRIBE_RPO_LIMITS   -
  * 32 DESCRIBE_STOP         partition, int32 leader epoch, int64 LMO
- * 33 MARK_GAP              ref, partition, int32 leader epoch, int64 gap
+ * 33 MARK_GAP              ref, partition, int32 leader epoch, int64 gap; since version 2: bool with max timestamp
  * 36 PUT_RPO_TIMES         int64 wall ms, list of (uuid topic id, int64 attempt, int64 age ms, map of int32 partition to int32 epoch)
  * </pre>
  */
@@ -188,8 +188,12 @@ final class RequestTypes {
                     13,
                     "RESET_MARK",
                     Request.ResetMark.class,
-                    (out, m) -> target(out, m.ref(), m.partition(), m.leaderEpoch()),
-                    in -> new Request.ResetMark(ValueFields.ref(in), ValueFields.partition(in), epoch(in))),
+                    (out, m) -> {
+                        target(out, m.ref(), m.partition(), m.leaderEpoch());
+                        withMaxTimestamp(out, m.withMaxTimestamp());
+                    },
+                    in -> new Request.ResetMark(
+                            ValueFields.ref(in), ValueFields.partition(in), epoch(in), withMaxTimestamp(in))),
             new MessageType<>(
                     14,
                     "PUT_FENCE",
@@ -408,9 +412,24 @@ final class RequestTypes {
                     (out, m) -> {
                         target(out, m.ref(), m.partition(), m.leaderEpoch());
                         out.int64(m.gap());
+                        withMaxTimestamp(out, m.withMaxTimestamp());
                     },
                     in -> new Request.MarkGap(
-                            ValueFields.ref(in), ValueFields.partition(in), epoch(in), in.int64("gap"))));
+                            ValueFields.ref(in),
+                            ValueFields.partition(in),
+                            epoch(in),
+                            in.int64("gap"),
+                            withMaxTimestamp(in))));
+
+    private static void withMaxTimestamp(FieldWriter out, boolean value) {
+        if (out.version() >= 2) {
+            out.bool(value);
+        }
+    }
+
+    private static boolean withMaxTimestamp(FieldReader in) throws BridgeException {
+        return in.version() < 2 || in.bool("with max timestamp");
+    }
 
     private static void writeCreation(FieldWriter out, Request.CreateTopic m) {
         out.uuid(m.topicId());

@@ -14,7 +14,7 @@ public final class WireVersion {
     public static final int MIN = 1;
 
     /** Highest version that this build supports. */
-    public static final int MAX = 1;
+    public static final int MAX = 2;
 
     /** The version in HELLO frames, regardless of the version that is negotiated. */
     public static final int OF_HELLO = 1;

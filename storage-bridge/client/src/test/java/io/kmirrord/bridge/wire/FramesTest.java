@@ -141,7 +141,7 @@ class FramesTest {
                     assertThat(e.code()).isEqualTo(ErrorCode.INVALID_REQUEST);
                     assertThat(e.value()).isEqualTo(63);
                 });
-        assertThatThrownBy(() -> Frames.decodeRequest(new FrameHeader(0, 2, false, 2, 1), empty))
+        assertThatThrownBy(() -> Frames.decodeRequest(new FrameHeader(0, 3, false, 2, 1), empty))
                 .isInstanceOfSatisfying(
                         BridgeException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNSUPPORTED_VERSION));
     }
@@ -163,9 +163,10 @@ class FramesTest {
 
     @Test
     void versionsAreNegotiatedToTheHighestCommonOne() throws Exception {
-        assertThat(WireVersion.negotiate(1, 7)).isEqualTo(1);
-        assertThatThrownBy(() -> WireVersion.negotiate(2, 7)).hasMessageContaining("2 to 7");
-        assertThatThrownBy(() -> WireVersion.negotiate(0, 0)).hasMessageContaining("supports 1 to 1");
+        assertThat(WireVersion.negotiate(1, 7)).isEqualTo(2);
+        assertThat(WireVersion.negotiate(1, 1)).isEqualTo(1);
+        assertThatThrownBy(() -> WireVersion.negotiate(3, 7)).hasMessageContaining("3 to 7");
+        assertThatThrownBy(() -> WireVersion.negotiate(0, 0)).hasMessageContaining("supports 1 to 2");
         assertThatThrownBy(() -> WireVersion.negotiate(2, 1)).isInstanceOf(BridgeException.class);
     }
 }

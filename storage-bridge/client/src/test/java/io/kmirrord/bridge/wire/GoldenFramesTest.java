@@ -8,6 +8,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -42,10 +44,25 @@ class GoldenFramesTest {
         assertThat(read).isEqualTo((int) Samples.forms().count());
     }
 
+    @Test
+    void onlyVersion2CanRequestAMarkWithoutAMaxTimestamp() throws Exception {
+        MirrorRef ref = new MirrorRef("west", 1);
+        TopicIdPartition partition = new TopicIdPartition(new UUID(7, 7), 0);
+        Map<Request, Request> inVersion1 = Map.of(
+                new Request.ResetMark(ref, partition, 3, false), new Request.ResetMark(ref, partition, 3, true),
+                new Request.MarkGap(ref, partition, 3, 9, false), new Request.MarkGap(ref, partition, 3, 9, true));
+        for (Map.Entry<Request, Request> each : inVersion1.entrySet()) {
+            assertThat(Samples.decode(Samples.bytes(Samples.encode(2, 1, each.getKey()))))
+                    .isEqualTo(each.getKey());
+            assertThat(Samples.decode(Samples.bytes(Samples.encode(1, 1, each.getKey()))))
+                    .isEqualTo(each.getValue());
+        }
+    }
+
     private static String entry(Class<?> form) {
         Object message = sample(form);
         String hex = HexFormat.of()
-                .formatHex(Samples.bytes(Samples.encode(0x0102030405060708L, message))
+                .formatHex(Samples.bytes(Samples.encode(1, 0x0102030405060708L, message))
                         .array());
         return "# " + name(form) + " " + message.toString().replace("\n", "\\n") + "\n" + hex + "\n";
     }

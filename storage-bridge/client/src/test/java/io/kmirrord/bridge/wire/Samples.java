@@ -40,9 +40,13 @@ final class Samples {
     }
 
     static EncodedFrame encode(long correlationId, Object message) {
+        return encode(WireVersion.MAX, correlationId, message);
+    }
+
+    static EncodedFrame encode(int version, long correlationId, Object message) {
         return message instanceof Request request
-                ? Frames.encode(WireVersion.MAX, correlationId, request)
-                : Frames.encode(WireVersion.MAX, correlationId, (Response) message);
+                ? Frames.encode(version, correlationId, request)
+                : Frames.encode(version, correlationId, (Response) message);
     }
 
     /** Returns header and body of a frame in one buffer. */
@@ -82,7 +86,8 @@ final class Samples {
         } else if (form == short.class) {
             return (short) random.nextInt();
         } else if (form == boolean.class) {
-            return random.nextBoolean();
+            // Version 1 lacks this field, and its golden frames must decode to the same sample.
+            return name.equals("withMaxTimestamp") || random.nextBoolean();
         } else if (form == ByteBuffer.class) {
             byte[] bytes = new byte[random.nextInt(40)];
             random.nextBytes(bytes);

@@ -77,12 +77,15 @@ public record InheritedCompaction(PartitionLine line, UnifiedLog log) {
         for (int at = chunk.position(); at >= 0 && chunk.limit() - at >= 61 && chunk.get(at + 16) == 2; ) {
             int bytes = Math.max(61, 12 + chunk.getInt(at + 8));
             long base = chunk.getLong(at);
-            boolean mark = (chunk.getShort(at + 21) & 0x20) != 0 && chunk.getLong(at + 43) < 0;
+            boolean control = (chunk.getShort(at + 21) & 0x20) != 0;
+            boolean mark = control && chunk.getLong(at + 43) < 0;
+            // The control batches of a stop have only a base timestamp.
+            long maxTimestamp = chunk.getLong(at + 35);
             batches.add(new Batch(
                     base,
                     base + chunk.getInt(at + 23) + 1,
                     chunk.getInt(at + 57),
-                    chunk.getLong(at + 35),
+                    control && maxTimestamp < 0 ? chunk.getLong(at + 27) : maxTimestamp,
                     mark,
                     bytes));
             at += bytes;

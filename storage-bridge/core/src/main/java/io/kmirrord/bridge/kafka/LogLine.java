@@ -18,8 +18,8 @@ public interface LogLine {
     long markerOffset(CompletedTxn transaction);
 
     /**
-     * Returns the timestamp of the mark (the first control batch without a producer id) if there are only control batches between it and
-     * this offset. Otherwise the timestamp is unknown, and the result is {@link Long#MAX_VALUE}.
+     * Returns the record timestamp of the mark (the first control batch without a producer id) if there are only control batches between it
+     * and this offset. Otherwise the timestamp is unknown, and the result is {@link Long#MAX_VALUE}.
      */
     long markTimestamp(UnifiedLog log, long offset);
 

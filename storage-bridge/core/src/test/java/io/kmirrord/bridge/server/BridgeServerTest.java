@@ -35,7 +35,7 @@ class BridgeServerTest {
     void helloReportsTheNegotiatedVersion() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             Response.Hello hello = fixture.client().hello().get(5, TimeUnit.SECONDS);
-            assertThat(hello.version()).isEqualTo(1);
+            assertThat(hello.version()).isEqualTo(2);
             assertThat(hello.brokerVersion()).isEqualTo("4.4.0");
         }
     }

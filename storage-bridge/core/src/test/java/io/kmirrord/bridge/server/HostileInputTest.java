@@ -87,10 +87,10 @@ class HostileInputTest {
     @Test
     void wrongVersionInHelloIsReportedAndClosesTheConnection() throws Exception {
         RawPeer peer = fixture.raw();
-        peer.send(1, new Request.Hello(2, 9, "future"));
+        peer.send(1, new Request.Hello(3, 9, "future"));
         assertThat(peer.answer()).isInstanceOfSatisfying(Response.Refused.class, refused -> {
             assertThat(refused.code()).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
-            assertThat(refused.message()).contains("2 to 9").contains("1 to 1");
+            assertThat(refused.message()).contains("3 to 9").contains("1 to 2");
         });
         assertThat(peer.answer()).isNull();
     }

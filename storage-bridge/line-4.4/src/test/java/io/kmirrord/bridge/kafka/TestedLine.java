@@ -6,10 +6,10 @@ import java.util.Collections;
 import java.util.List;
 
 /** Creates the newest adapter without naming its version, so that these tests move to the next version's module unchanged. */
-final class TestedLine {
+public final class TestedLine {
     private TestedLine() {}
 
-    static BrokerLine create() {
+    public static BrokerLine create() {
         String name = Collections.max(List.of(Adapter.values())).className();
         try {
             return Class.forName(name)

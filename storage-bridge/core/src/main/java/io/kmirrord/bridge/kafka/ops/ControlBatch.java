@@ -6,7 +6,8 @@ import java.util.zip.CRC32C;
 
 /**
  * Writes record batches that hold one control record (magic 2, no compression). They are encoded directly, because the broker's own builder
- * rejects control types that it does not know. Stateless.
+ * rejects control types that it does not know. The record has a timestamp, but the header has no max timestamp, which is the only one that
+ * retention and the rolling of segments read (hazards.md#timestamps-of-a-stop). Stateless.
  */
 final class ControlBatch {
     /** ABORT, org.apache.kafka.common.record.ControlRecordType. */
@@ -16,6 +17,7 @@ final class ControlBatch {
     /** MIRROR_PID_RESET of KIP-1279: types 0 to 6 are Kafka's up to 4.4 (hazards.md#stop-mark-format). */
     private static final short TYPE_MIRROR_PID_RESET = 7;
 
+    private static final long NO_TIMESTAMP = -1;
     private static final short KEY_VERSION = 0;
     private static final short VALUE_VERSION = 0;
     private static final int ATTRIBUTE_TRANSACTIONAL = 0x10;
@@ -47,6 +49,7 @@ final class ControlBatch {
         ByteBuffer value = ByteBuffer.allocate(6).putShort(VALUE_VERSION).putInt(coordinatorEpoch);
         return batch(
                 timestampMs,
+                NO_TIMESTAMP,
                 producerId,
                 producerEpoch,
                 ATTRIBUTE_TRANSACTIONAL | ATTRIBUTE_CONTROL,
@@ -58,13 +61,26 @@ final class ControlBatch {
      * Returns the mark, which has no producer (KIP-1279; a producer id >= 0 is rejected). Its value is version 0, padded to the length of a
      * transaction marker's, because old clients decode every control record as one.
      */
-    static ByteBuffer mark(long timestampMs) {
+    static ByteBuffer mark(long timestampMs, boolean withMaxTimestamp) {
         ByteBuffer value = ByteBuffer.allocate(6).putShort(VALUE_VERSION).putInt(0);
-        return batch(timestampMs, -1, (short) -1, ATTRIBUTE_CONTROL, TYPE_MIRROR_PID_RESET, value.flip());
+        return batch(
+                timestampMs,
+                withMaxTimestamp ? timestampMs : NO_TIMESTAMP,
+                -1,
+                (short) -1,
+                ATTRIBUTE_CONTROL,
+                TYPE_MIRROR_PID_RESET,
+                value.flip());
     }
 
     private static ByteBuffer batch(
-            long timestampMs, long producerId, short producerEpoch, int attributes, short type, ByteBuffer value) {
+            long timestampMs,
+            long maxTimestampMs,
+            long producerId,
+            short producerEpoch,
+            int attributes,
+            short type,
+            ByteBuffer value) {
         // Record: length, attributes, timestamp Δ, offset Δ, key length, key, value length, value, header count.
         // All varints here are zig-zag and below 64, thus one byte.
         int keyBytes = 4;
@@ -72,7 +88,7 @@ final class ControlBatch {
         ByteBuffer batch = ByteBuffer.allocate(BatchScan.HEADER_BYTES + 1 + body);
         batch.putLong(0).putInt(batch.capacity() - BatchScan.LOG_OVERHEAD).putInt(-1);
         batch.put((byte) 2).putInt(0).putShort((short) attributes).putInt(0);
-        batch.putLong(timestampMs).putLong(timestampMs);
+        batch.putLong(timestampMs).putLong(maxTimestampMs);
         batch.putLong(producerId).putShort(producerEpoch).putInt(-1).putInt(1);
         batch.put(zigZag(body)).put((byte) 0).put(zigZag(0)).put(zigZag(0));
         batch.put(zigZag(keyBytes)).putShort(KEY_VERSION).putShort(type);

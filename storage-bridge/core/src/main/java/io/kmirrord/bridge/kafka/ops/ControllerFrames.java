@@ -18,7 +18,10 @@ import org.apache.kafka.clients.ClientResponse;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AllocateProducerIdsResponse;
 
-/** Encodes and decodes the frames between two bridges, which have the same format as on the socket. Pure. */
+/**
+ * Encodes and decodes the frames between two bridges, which have the same format as on the socket. Bridges negotiate no version, so they
+ * use the lowest. Pure.
+ */
 final class ControllerFrames {
     /** Not used to match responses, which arrive in the order of the calls. */
     private static final int ID = 1;
@@ -26,11 +29,11 @@ final class ControllerFrames {
     private ControllerFrames() {}
 
     static byte[] of(Request request) {
-        return bytes(Frames.encode(WireVersion.MAX, ID, request));
+        return bytes(Frames.encode(WireVersion.MIN, ID, request));
     }
 
     static byte[] of(Response response) {
-        return bytes(Frames.encode(WireVersion.MAX, ID, response));
+        return bytes(Frames.encode(WireVersion.MIN, ID, response));
     }
 
     private static byte[] bytes(EncodedFrame frame) {

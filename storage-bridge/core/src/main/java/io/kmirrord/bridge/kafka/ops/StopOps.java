@@ -65,15 +65,16 @@ final class StopOps {
         Replica replica = replicas.find(request.partition());
         return asLeader(replica, request.ref(), request.leaderEpoch(), log -> {
             checkNoBarrier(replica);
-            long offset = append(replica, log, mark(log));
+            long offset = append(replica, log, mark(log, request.withMaxTimestamp()));
             return new Response.Marked(offset, log.logEndOffset());
         });
     }
 
-    private static ByteBuffer mark(UnifiedLog log) {
+    private static ByteBuffer mark(UnifiedLog log, boolean withMaxTimestamp) {
         // Not earlier than any mirrored marker, regardless of the source's clock, because a producer reset classifies
         // entries by this timestamp.
-        return ControlBatch.mark(Math.max(System.currentTimeMillis(), ProducerReset.newestMarkerTimestamp(log)));
+        return ControlBatch.mark(
+                Math.max(System.currentTimeMillis(), ProducerReset.newestMarkerTimestamp(log)), withMaxTimestamp);
     }
 
     /** Appends both marks together, so that Kafka starts no segment inside the gap (decision 0016). */
@@ -94,12 +95,12 @@ final class StopOps {
             }
             long first = present.first() < 0 ? end : present.first();
             long last = Math.max(first + request.gap(), end + 1);
-            ByteBuffer second = ControlBatch.at(last, request.leaderEpoch(), mark(log));
+            ByteBuffer second = ControlBatch.at(last, request.leaderEpoch(), mark(log, request.withMaxTimestamp()));
             append(
                     replica,
                     log,
                     ByteBuffer.allocate(2 * second.remaining())
-                            .put(mark(log))
+                            .put(mark(log, request.withMaxTimestamp()))
                             .put(second)
                             .flip());
             return new Response.Marks(first, last);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -42,7 +43,7 @@ final class ControlBatchTest {
 
     @Test
     void theMarkHasTheKipsKeyAndTheValueOfATransactionMarker() {
-        ByteBuffer mark = ControlBatch.mark(1);
+        ByteBuffer mark = ControlBatch.mark(1, true);
         byte[] bytes = new byte[mark.remaining()];
         mark.get(bytes);
         assertThat(HexFormat.of().formatHex(bytes)).isEqualTo(MARK);
@@ -50,30 +51,36 @@ final class ControlBatchTest {
 
     @Test
     void kafkaReadsTheMarkAsAControlRecordOfNoProducer() {
-        MutableRecordBatch batch = only(ControlBatch.mark(17));
+        MutableRecordBatch batch = only(ControlBatch.mark(17, false));
         batch.ensureValid();
         assertThat(batch.isControlBatch()).isTrue();
         assertThat(batch.isTransactional()).isFalse();
         assertThat(batch.producerId()).isEqualTo(-1);
-        assertThat(batch.maxTimestamp()).isEqualTo(17);
+        assertThat(batch.maxTimestamp()).isEqualTo(-1);
         Record record = batch.iterator().next();
+        assertThat(record.timestamp()).isEqualTo(17);
         assertThat(record.key()).isEqualTo(ByteBuffer.wrap(new byte[] {0, 0, 0, 7}));
         assertThat(record.value()).isEqualTo(ByteBuffer.wrap(new byte[6]));
         assertThat(ControlRecordType.parseTypeId(record.key())).isEqualTo((short) 7);
     }
 
     @Test
-    void abortMarkersEqualThoseThatKafkaBuilds() {
+    void abortMarkersDifferFromKafkasOnlyInTheMaxTimestamp() {
         MemoryRecords stock = MemoryRecords.withEndTransactionMarker(
                 123_456L, 4_000_000_001L, (short) 9, new EndTransactionMarker(ControlRecordType.ABORT, 77));
-        assertThat(ControlBatch.abort(123_456L, 4_000_000_001L, (short) 9, 77)).isEqualTo(stock.buffer());
+        assertThat(ControlBatch.abort(123_456L, 4_000_000_001L, (short) 9, 77)).isEqualTo(withoutMaxTimestamp(stock));
     }
 
     @Test
-    void commitMarkersEqualThoseThatKafkaBuilds() {
+    void commitMarkersDifferFromKafkasOnlyInTheMaxTimestamp() {
         MemoryRecords stock = MemoryRecords.withEndTransactionMarker(
                 123_456L, 4_000_000_001L, (short) 9, new EndTransactionMarker(ControlRecordType.COMMIT, 77));
-        assertThat(ControlBatch.commit(123_456L, 4_000_000_001L, (short) 9, 77)).isEqualTo(stock.buffer());
+        assertThat(ControlBatch.commit(123_456L, 4_000_000_001L, (short) 9, 77)).isEqualTo(withoutMaxTimestamp(stock));
+    }
+
+    private static ByteBuffer withoutMaxTimestamp(MemoryRecords records) {
+        only(records.buffer()).setMaxTimestamp(TimestampType.CREATE_TIME, -1);
+        return records.buffer();
     }
 
     private static MutableRecordBatch only(ByteBuffer buffer) {

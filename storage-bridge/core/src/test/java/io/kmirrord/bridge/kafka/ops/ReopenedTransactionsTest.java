@@ -29,12 +29,12 @@ final class ReopenedTransactionsTest {
 
     @Test
     void aMarkerBeforeTheMarkIsFound() throws Exception {
-        assertThat(scan(data(), marker(), ControlBatch.mark(1))).isEqualTo(11);
+        assertThat(scan(data(), marker(), ControlBatch.mark(1, false))).isEqualTo(11);
     }
 
     @Test
     void transactionsAfterTheMarkAreRemovedWhole() throws Exception {
-        assertThat(scan(ControlBatch.mark(1), data(), marker())).isEqualTo(-1);
+        assertThat(scan(ControlBatch.mark(1, false), data(), marker())).isEqualTo(-1);
         assertThat(scan(data(), data())).isEqualTo(-1);
     }
 

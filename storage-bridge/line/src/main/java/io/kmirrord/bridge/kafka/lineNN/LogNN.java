@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.Iterator;
 import kafka.server.KafkaRequestHandler$;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
+import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.Records;
 import org.apache.kafka.network.Request;
@@ -39,7 +40,9 @@ final class LogNN implements LogLine {
                     break;
                 }
                 if (!batch.hasProducerId()) {
-                    return batch.maxTimestamp();
+                    // The header may have no max timestamp (hazards.md#timestamps-of-a-stop).
+                    Iterator<Record> records = batch.iterator();
+                    return records.hasNext() ? records.next().timestamp() : Long.MAX_VALUE;
                 }
             }
             return Long.MAX_VALUE;
