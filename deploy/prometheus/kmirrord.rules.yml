@@ -44,6 +44,17 @@ groups:
             command that completes it
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordswitchoverunfinished
 
+      - alert: KmirrordFormerSource
+        expr: max by (cluster, mirror) (kmirrord_findings{code="FORMER_SOURCE"}) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            Mirror {{ $labels.mirror }} was failed over away from this cluster, and not failed back. mirrorctl list shows whether
+            this cluster rejects writes, and what to run
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordformersource
+
       - alert: KmirrordRpoAtRisk
         expr: max by (cluster, mirror) (kmirrord_findings{code="RPO_AT_RISK"}) > 0
         labels:

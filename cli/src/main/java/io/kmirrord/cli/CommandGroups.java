@@ -23,7 +23,7 @@ final class CommandGroups {
     /** {@code stop} is irreversible, so it does not stand beside {@code pause}. */
     private static final List<Group> FURTHER = List.of(
             new Group("Define mirrors", "create", "config", "export", "migrate-mm2"),
-            new Group("Control replication", "pause", "resume", "recover", "sync", "rpo"),
+            new Group("Control replication", "pause", "resume", "recover", "sync", "rpo", "reopen"),
             new Group("Inspect", "history", "diff", "verify"),
             new Group("Administer", "state", "serve"),
             new Group("End mirroring", "stop", "delete"));

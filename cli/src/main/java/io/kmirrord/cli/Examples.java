@@ -144,6 +144,8 @@ final class Examples {
             new Example(
                     "rpo release", "Remove the limit of a topic", "rpo release west --cluster east --topics payments"),
             new Example("rpo release", "Reopen west after east was lost", "rpo release west --cluster west --force"),
+            new Example(
+                    "reopen", "Reopen west after a failover that was meant as a test", "reopen west --cluster west"),
             new Example("state", "Back up the state topic", "state export state.jsonl"),
             new Example("state export", "Back up the state topic", "state export state.jsonl"),
             new Example("state import", "Restore a backup while the daemons are stopped", "state import state.jsonl"));

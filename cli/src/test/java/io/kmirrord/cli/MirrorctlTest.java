@@ -54,6 +54,7 @@ final class MirrorctlTest {
         "recover.txt, recover --help",
         "promote.txt, promote --help",
         "sync.txt, sync --help",
+        "reopen.txt, reopen --help",
         "state.txt, state --help",
         "state-export.txt, state export --help",
         "state-import.txt, state import --help"

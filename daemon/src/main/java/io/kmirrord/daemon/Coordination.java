@@ -254,6 +254,10 @@ final class Coordination implements AutoCloseable {
         return rehearser.last();
     }
 
+    HoldWatch holds() {
+        return holds;
+    }
+
     GroupSettling settling() {
         return settling;
     }

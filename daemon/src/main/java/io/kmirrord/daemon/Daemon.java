@@ -6,12 +6,15 @@ import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.config.DaemonConfig;
 import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatWriter;
+import io.kmirrord.daemon.hold.SourceCloser;
 import io.kmirrord.daemon.limits.FetchPace;
 import io.kmirrord.daemon.monitoring.http.QueueProbe;
 import io.kmirrord.daemon.monitoring.metrics.EngineMetrics;
 import io.kmirrord.daemon.partition.EffectObserver;
 import io.kmirrord.daemon.partition.NodeWatch;
+import io.kmirrord.daemon.partition.SourceClients;
 import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.daemon.source.profile.SourceProfiles;
 import io.kmirrord.daemon.writable.Activities;
 import io.kmirrord.protocol.net.NettyResources;
 import io.kmirrord.statemachine.settings.AllowedAddresses;
@@ -47,12 +50,14 @@ final class Daemon implements AutoCloseable {
     private final DaemonStatus status;
     private final EffectObserver observer;
     private final Consumer<String> fatal;
+    private final SourceProfiles profiles;
     private final EventQueue node = new EventQueue("kmirrord-node");
     private final List<EventQueue> shards = new ArrayList<>();
     private final ExecutorService io = Executors.newCachedThreadPool(task -> Threads.daemon("kmirrord-file", task));
     private String lastProblem = "";
     private boolean closed;
     private @Nullable RunningDaemon running;
+    private @Nullable SourceCloser closer;
 
     /** Starts; returns immediately, whether source, broker and bridge are reachable or not. */
     Daemon(
@@ -72,6 +77,7 @@ final class Daemon implements AutoCloseable {
         this.status = status;
         this.observer = observer;
         this.fatal = fatal;
+        profiles = new SourceProfiles(config.sources().dir(), config.sources().unlistedAllowed(), Coordination.host());
         for (int shard = 0; shard < config.runtime().shards(); shard++) {
             shards.add(new EventQueue("kmirrord-shard-" + shard));
         }
@@ -105,8 +111,22 @@ final class Daemon implements AutoCloseable {
                     hello.brokerVersion(),
                     hello.adapter(),
                     hello.roles());
+            startCloser(hello);
             open(hello, new RefusalNotice(node, config.destination().state(), hello.nodeId()));
         });
+    }
+
+    /** Before the state topic is open: a cluster that has only been a source has none. */
+    private void startCloser(Response.Hello hello) {
+        if (!closed && config.sources().closesAfterFailover()) {
+            SourceClients clients = new ProfiledSources(
+                    profiles,
+                    AllowedAddresses.NONE,
+                    network,
+                    config.destination().stateTopic());
+            closer = new SourceCloser(config, bridge, hello.clusterId(), profiles, clients);
+            closer.start();
+        }
     }
 
     private void refreshHello() {
@@ -186,9 +206,12 @@ final class Daemon implements AutoCloseable {
     private void run(Response.Hello hello, StateTopic topic, RefusalNotice notice, AllowedAddresses addresses) {
         LOG.info("the state topic {} is open", config.destination().stateTopic());
         RunningDaemon started = new RunningDaemon(
-                config, network, bridge, pace, metrics, status, node, shards, io, hello, topic, addresses, observer,
-                fatal);
+                config, network, bridge, pace, metrics, status, node, shards, io, hello, topic, addresses, profiles,
+                observer, fatal);
         running = started;
+        if (closer != null) {
+            closer.running(topic, started.holds()::failedOver);
+        }
         status.activities(new Activities(topic, bridge, started::topicIds, System::currentTimeMillis));
         node.repeat(
                 () -> {
@@ -207,6 +230,9 @@ final class Daemon implements AutoCloseable {
     public void close() {
         node.post(() -> {
             closed = true;
+            if (closer != null) {
+                closer.close();
+            }
             RunningDaemon present = running;
             if (present != null) {
                 present.close();

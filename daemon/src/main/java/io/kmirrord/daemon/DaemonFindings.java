@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.assessment.Assessment;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.statemachine.assessment.FormerSource;
 import io.kmirrord.statemachine.assessment.NodeReports;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.RecoverySearch;
@@ -102,6 +103,9 @@ final class DaemonFindings {
         RecordValue.Heartbeat own = view.heartbeats().get(nodeId);
         Map<String, List<Finding>> findings = new HashMap<>();
         UnfinishedSwitchover.of(view, own == null ? List.of() : own.holds())
+                .forEach(one -> findings.computeIfAbsent(one.held().mirror(), mirror -> new ArrayList<>())
+                        .add(one.finding()));
+        FormerSource.of(view, own == null ? List.of() : own.holds())
                 .forEach(one -> findings.computeIfAbsent(one.held().mirror(), mirror -> new ArrayList<>())
                         .add(one.finding()));
         RpoEvidence.onSource(view, node -> node == nodeId)

@@ -6,8 +6,10 @@ import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.check.DaemonPermissions;
 import io.kmirrord.daemon.check.SourceChecks;
 import io.kmirrord.daemon.config.DaemonConfig;
+import io.kmirrord.daemon.coordinator.heartbeat.HoldWatch;
 import io.kmirrord.daemon.dispatch.NodeRequests;
 import io.kmirrord.daemon.hold.HoldService;
+import io.kmirrord.daemon.hold.LeaderProbes;
 import io.kmirrord.daemon.limits.FetchPace;
 import io.kmirrord.daemon.monitoring.metrics.EngineMetrics;
 import io.kmirrord.daemon.monitoring.report.EarlierReports;
@@ -56,6 +58,7 @@ final class RunningDaemon implements AutoCloseable {
     private final Engine engine;
     private final Coordination coordination;
     private final NodeRequests requests;
+    private final LeaderProbes probes;
     private final Verifier verifier;
     private final RpoDestination rpo;
 
@@ -73,14 +76,13 @@ final class RunningDaemon implements AutoCloseable {
             Response.Hello hello,
             StateTopic topic,
             AllowedAddresses addresses,
+            SourceProfiles profiles,
             EffectObserver observer,
             Consumer<String> fatal) {
         this.topic = topic;
         writer = StateClients.transactionalWriter(config.destination().state(), topic, hello.nodeId());
         progress = StateClients.progressWriter(config.destination().state());
         earlier = new EarlierReports(config.destination().state(), topic, hello.nodeId());
-        SourceProfiles profiles =
-                new SourceProfiles(config.sources().dir(), config.sources().unlistedAllowed(), Coordination.host());
         ProfiledSources sources = new ProfiledSources(
                 profiles, addresses, network, config.destination().stateTopic());
         coordination = new Coordination(config, bridge, node, hello, topic, writer, addresses, sources, network);
@@ -137,6 +139,9 @@ final class RunningDaemon implements AutoCloseable {
         rpo = startRpo(
                 new RpoParts(topic, writer, hello.nodeId(), config.runtime().backoff()), sources, status);
         new WriteChecks(bridge, System::currentTimeMillis).start(requests);
+        probes = new LeaderProbes(
+                engine, topic, writer, hello.nodeId(), config.runtime().backoff());
+        probes.start(requests);
         topic.listen(requests);
         verifier = new Verifier(new Verifier.Parts(
                 topic,
@@ -179,6 +184,10 @@ final class RunningDaemon implements AutoCloseable {
         return coordination.topicIds();
     }
 
+    HoldWatch holds() {
+        return coordination.holds();
+    }
+
     void leaderships(List<LocalLeadership> changed) {
         coordination.leaderships(changed);
         engine.leaderships(changed);
@@ -189,6 +198,7 @@ final class RunningDaemon implements AutoCloseable {
         verifier.close();
         coordination.close();
         requests.close();
+        probes.close();
         rpo.close();
         engine.close();
         writer.close();

@@ -57,7 +57,7 @@ final class InheritedSourcesTest {
     }
 
     private InheritedSources daemon(boolean allowed, boolean set) {
-        SourcesConfig config = new SourcesConfig(host.resolve("sources"), allowed, set);
+        SourcesConfig config = new SourcesConfig(host.resolve("sources"), allowed, set, true);
         return new InheritedSources(config, host.resolve("data"), "cluster", "__mirror_state");
     }
 

@@ -230,7 +230,7 @@ final class PodsIT {
     private void failOver() throws Exception {
         long end = endOffset();
         mirrorctl("verify", "west");
-        mirrorctl("failover", "west", "--yes");
+        mirrorctl("failover", "west", "--yes", "--accept", "SOURCE_RUNNING");
         assertThat(produce(plain)).isGreaterThanOrEqualTo(end);
     }
 

@@ -163,9 +163,13 @@ final class SetupGuideIT {
                         : command + " --command-config site-secrets/east-recovery.properties"));
         standby.write(FIRST, 50, "after the failover");
 
+        // The source accepts writes until a daemon has learned of the failover.
+        origin.host().ok("systemctl stop kmirrord@main");
         origin.host().ok("systemctl start kafka");
         origin.awaitInSync();
         origin.write(FIRST, 12, "written in the old source");
+        origin.host().ok("systemctl start kmirrord@main");
+        origin.awaitPrinted("journalctl --no-pager --unit kmirrord@main", "so this cluster rejects writes");
         screens.add(run(standby, OPERATOR + "mirrorctl --cluster east plan failback west"));
         assertThat(screens.get(screens.size() - 1)).contains("salvage and truncate 12 records");
         screens.add(run(

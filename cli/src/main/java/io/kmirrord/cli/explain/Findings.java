@@ -4,6 +4,7 @@ package io.kmirrord.cli.explain;
 import io.kmirrord.cli.explain.Code.Fact;
 import io.kmirrord.cli.explain.Code.Kind;
 import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.statemachine.assessment.FormerSource;
 import io.kmirrord.statemachine.assessment.MoveTable;
 import io.kmirrord.statemachine.assessment.Reasons;
 import io.kmirrord.statemachine.assessment.RecoverySearch;
@@ -65,6 +66,7 @@ final class Findings {
     private static final Map<FindingCode, String> ALERTS = Map.ofEntries(
             Map.entry(FindingCode.SOURCE_UNREACHABLE, "SourceAway"),
             Map.entry(FindingCode.SWITCHOVER_UNFINISHED, "SwitchoverUnfinished"),
+            Map.entry(FindingCode.FORMER_SOURCE, "FormerSource"),
             Map.entry(FindingCode.RPO_EXCEEDED, "RpoExceeded"),
             Map.entry(FindingCode.RPO_RELEASED, "RpoReleased"),
             Map.entry(FindingCode.RPO_ORPHANED, "RpoOrphaned"),
@@ -147,6 +149,14 @@ final class Findings {
                         FindingCode.SWITCHOVER_UNFINISHED,
                         UnfinishedSwitchover.COMMITTED,
                         "the switchover is committed, so the source stays read-only until it is run again"),
+                reason(
+                        FindingCode.FORMER_SOURCE,
+                        FormerSource.CLOSED,
+                        "the former source rejects writes to the topics until a failback or `mirrorctl reopen`"),
+                reason(
+                        FindingCode.FORMER_SOURCE,
+                        FormerSource.OPEN,
+                        "both clusters accept writes, because the source was still responding at the failover, or the failover is only known from a restored state"),
                 reason(
                         FindingCode.TOPIC_MISSING,
                         Reasons.MISSING_AT_FAILOVER,

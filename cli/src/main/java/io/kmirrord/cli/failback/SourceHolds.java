@@ -56,17 +56,18 @@ public record SourceHolds(Map<UUID, Hold> holds, long lastAttempt, Set<String> l
         return Math.max(nowMs, lastAttempt + 1);
     }
 
-    /** Returns the holds of a mirror, by topic id. */
+    /** Returns the holds of a mirror's switchover, by topic id. */
     public Map<UUID, Hold> of(String mirror) {
         return holds.entrySet().stream()
-                .filter(one -> one.getValue().mirror().equals(mirror))
+                .filter(one -> one.getValue().mirror().equals(mirror)
+                        && !one.getValue().isOfFailover())
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /** Returns the cluster to which a topic's switchover is committed. */
     Optional<String> committedTo(UUID topicId) {
         return Optional.ofNullable(holds.get(topicId))
-                .filter(hold -> hold.step() == Hold.Step.COMMITTED)
+                .filter(hold -> hold.step() == Hold.Step.COMMITTED && !hold.isOfFailover())
                 .map(Hold::destination);
     }
 

@@ -236,6 +236,11 @@ public enum CliError {
             2074,
             "the failover of %s was not confirmed, so nothing was changed: %s",
             "type the requested word at the prompt; in a script, pass --yes"),
+    SOURCE_RUNNING(
+            2080,
+            "mirror '%s' was not failed over, and nothing was changed: its source is running, and the leaders of all %s respond",
+            "to move the applications without loss, run `mirrorctl switchover {1:MIRROR}{topics}`, or `mirrorctl promote {1:MIRROR}{topics}` if the source does not run kmirrord. To test a failover, add --drill. To fail over regardless, add --accept SOURCE_RUNNING; a source that runs kmirrord then rejects writes to these topics"),
+    NOT_REOPENED(2081, "the topics of mirror '%s' were not reopened: %s", "run the same command again"),
     SETUP_REJECTED(2090, "cannot set up cluster %s: %s; nothing was written", "resolve the cause, then retry"),
 
     NOT_AUTHORIZED(

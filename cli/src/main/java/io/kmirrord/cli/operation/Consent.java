@@ -14,19 +14,25 @@ import java.util.Optional;
  * Obtains the operator's confirmation of an operation that cannot be undone. Immutable.
  *
  * @param yes whether it was given in advance
+ * @param urgent whether {@link #ask} proceeds without a terminal: a failover script must not first fail in a disaster
+ * @param agreed runs when {@link #ask} has obtained the confirmation
  */
-public record Consent(boolean yes, Terminal terminal) {
+public record Consent(boolean yes, Terminal terminal, boolean urgent, Runnable agreed) {
+
+    public Consent(boolean yes, Terminal terminal) {
+        this(yes, terminal, false, () -> {});
+    }
+
     /** Returns whether the operator must confirm. */
     public boolean isOpen() {
         return !yes;
     }
 
     /**
-     * Names both clusters and the effect, and returns once the mirror's name was typed. Without a terminal it prints a warning
-     * and returns: a failover script that was written before the prompt existed must still work in a disaster.
+     * Names both clusters and the effect, and returns once the mirror's name was typed.
      *
      * @param what the command does, such as "stops replication of 2 topics"
-     * @throws io.kmirrord.cli.io.CliException NOT_AGREED
+     * @throws io.kmirrord.cli.io.CliException NOT_AGREED, also without a terminal unless it is urgent
      */
     public void ask(Invocation call, String name, Destination destination, String what) {
         if (yes) {
@@ -42,9 +48,13 @@ public record Consent(boolean yes, Terminal terminal) {
                 + "; destination: cluster " + destination.clusterId();
         if (!prompt(call, name, effect)) {
             call.note(effect);
+            if (!urgent) {
+                throw CliError.NOT_AGREED.with(name, mirror, "there is no terminal to prompt on");
+            }
             call.note("Warning: there is no terminal to prompt on, so " + name
                     + " proceeds without confirmation. Add --yes to confirm it explicitly in a script.");
         }
+        agreed.run();
     }
 
     /**

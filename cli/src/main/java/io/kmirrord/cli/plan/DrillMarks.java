@@ -91,6 +91,9 @@ public final class DrillMarks {
         if (!unfinished.isEmpty()) {
             notes.add("warning: " + keepsTestRecords(unfinished));
         }
+        if (verb != DesiredStateVerb.FAILOVER) {
+            records.addAll(TakeoverPlan.withdrawn(view, facts.mirror(), selected));
+        }
         records.addAll(stop.records());
         return new Plan(steps, records, stop.goals(), notes);
     }

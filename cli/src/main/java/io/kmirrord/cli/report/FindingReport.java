@@ -109,6 +109,7 @@ record FindingReport(
                                 ? "the source responds, but not to every daemon"
                                 : "the selected partitions cannot reach their source leaders")
                         : "no response from the source since " + mirror.sourceAwaySince();
+            case FORMER_SOURCE -> Plural.of(finding.count(), "topic") + " failed over to another cluster";
             case SWITCHOVER_UNFINISHED -> "unfinished switchover of " + Plural.of(finding.count(), "topic");
             case RPO_EXCEEDED, RPO_RELEASED, RPO_ORPHANED, RPO_AT_RISK, RPO_NOT_IN_FORCE ->
                 RpoLimitsReport.text(finding);

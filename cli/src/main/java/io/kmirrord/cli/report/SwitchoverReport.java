@@ -3,24 +3,48 @@ package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.assessment.Finding;
+import io.kmirrord.statemachine.assessment.FormerSource;
 import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
 import io.kmirrord.statemachine.view.HeldTopics;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * An unfinished switchover away from this cluster. Its mirror is on the other cluster, so it is not part of a mirror's report. Immutable.
+ * An unfinished switchover away from this cluster, or a failover without a failback. Its mirror is on the other cluster, so it is not part of a mirror's report. Immutable.
  */
 public record SwitchoverReport(String mirror, String destinationClusterId, FindingReport finding) {
     /** Reads the unfinished switchovers on the view's thread. */
     public static List<SwitchoverReport> of(StateView view) {
-        return UnfinishedSwitchover.of(view).stream().map(SwitchoverReport::of).toList();
+        return Stream.concat(
+                        UnfinishedSwitchover.of(view).stream().map(SwitchoverReport::of),
+                        FormerSource.of(view).stream().map(SwitchoverReport::of))
+                .toList();
+    }
+
+    private static SwitchoverReport of(FormerSource source) {
+        HeldTopics held = source.held();
+        return of(
+                held,
+                source.finding(),
+                "mirror " + held.mirror() + " was failed over to cluster " + held.destination()
+                        + (held.committed()
+                                ? ", so this cluster rejects writes to: "
+                                : ", and both clusters accept writes to: "),
+                source.remedy());
     }
 
     private static SwitchoverReport of(UnfinishedSwitchover switchover) {
         HeldTopics held = switchover.held();
-        Finding finding = switchover.finding();
+        return of(
+                held,
+                switchover.finding(),
+                "the switchover of mirror " + held.mirror() + " keeps these topics read-only on this cluster: ",
+                switchover.remedy());
+    }
+
+    private static SwitchoverReport of(HeldTopics held, Finding finding, String text, String remedy) {
         return new SwitchoverReport(
                 held.mirror(),
                 held.destination(),
@@ -30,9 +54,8 @@ public record SwitchoverReport(String mirror, String destinationClusterId, Findi
                         finding.reason(),
                         finding.count(),
                         finding.scope(),
-                        "the switchover of mirror " + held.mirror() + " keeps these topics read-only on this cluster: "
-                                + Texts.some(held.topics()),
-                        switchover.remedy()));
+                        text + Texts.some(held.topics()),
+                        remedy));
     }
 
     /** Returns a text, followed by a paragraph for each switchover, and one for the moved clients. */

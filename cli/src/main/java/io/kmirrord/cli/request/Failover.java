@@ -5,12 +5,15 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.Snapshot;
+import io.kmirrord.cli.operation.SourceGuard;
 import io.kmirrord.cli.operation.failover.ConsistentRun;
 import io.kmirrord.cli.plan.ConsistentPlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.SetSelection;
 import io.kmirrord.cli.report.Report;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** A request for a failover or drill, which decides for each set of topics unless it has a consistent plan. */
 public record Failover(StateChange stop, Optional<ConsistentPlan> consistent) implements Request<Report> {
@@ -65,8 +68,20 @@ public record Failover(StateChange stop, Optional<ConsistentPlan> consistent) im
                 StateChange.confirmedLoss(given)));
     }
 
+    private Consent admit(Invocation call, LazyState state, Consent consent) {
+        if (stop.verb() != DesiredStateVerb.FAILOVER || stop.mode().dryRun()) {
+            return consent;
+        }
+        Predicate<String> selected = Snapshot.wanted(stop.topics())
+                .and(topic -> consistent
+                        .filter(plan -> plan.excludes().matches(topic))
+                        .isEmpty());
+        return new SourceGuard(call, state.get(), stop.choices().accepted()).admit(selected, consent);
+    }
+
     @Override
-    public Report run(Invocation call, LazyState state, Consent consent) {
+    public Report run(Invocation call, LazyState state, Consent given) {
+        Consent consent = admit(call, state, given);
         if (consistent.isEmpty()) {
             return stop.run(call, state, consent);
         }

@@ -44,7 +44,7 @@ public record StateChange(
             Parameter.of(
                     Field.ACCEPT,
                     "RISK",
-                    "TORN_TRANSACTIONS opens the topics as they are, without a recovery point, and ends a rewind that is stuck."),
+                    "TORN_TRANSACTIONS opens the topics as they are, without a recovery point, and ends a rewind that is stuck. SOURCE_RUNNING lets a failover proceed although its source responds."),
             Parameter.YES);
 
     private static Syntax<StateChange> syntax(DesiredStateVerb verb) {

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
         description = {
             "Deletes a mirror whose topics are all STOPPED.",
             "The topics and their data are kept.",
-            "On a terminal, prompts for confirmation unless --yes is given."
+            "Prompts for confirmation; a script must pass --yes."
         })
 final class DeleteCommand extends MirrorRequestVerb<Delete> {
 

@@ -25,18 +25,18 @@ class DesiredStateCommand<R extends Request<Report>> extends MirrorRequestVerb<R
 
     @Override
     int run(R request, LazyState state) {
-        return request instanceof StateChange change ? carryOut(change, state) : super.run(request, state);
+        return request instanceof StateChange change ? carryOut(change, request, state) : super.run(request, state);
     }
 
     /** If the state topic may have failed a stop or failover, this names the command that works without it. */
-    final int carryOut(StateChange change, LazyState state) {
+    final int carryOut(StateChange change, R request, LazyState state) {
         if (change.verb() != DesiredStateVerb.FAILOVER && change.verb() != DesiredStateVerb.STOP) {
-            return show(change.run(invocation(), state, consent()));
+            return show(request.run(invocation(), state, consent()));
         }
         LocalFailoverHint hint = new LocalFailoverHint(mirror, change.topics(), change.gap());
         BooleanSupplier suspect = () -> hint.isSuspect(invocation(), state.get());
         try {
-            int exitCode = show(change.run(invocation(), state, consent()));
+            int exitCode = show(request.run(invocation(), state, consent()));
             // Daemons that cannot write to the state topic cause a timeout, and cannot report why.
             if (exitCode == ExitCode.TIMEOUT || (exitCode != ExitCode.OK && suspect.getAsBoolean())) {
                 note(hint.text() + ".");

@@ -65,6 +65,6 @@ final class FailoverCommand extends DesiredStateCommand<Failover> {
         if (site.isPresent()) {
             return runSite(site.get(), request, state);
         }
-        return request.consistent().isEmpty() ? carryOut(request.stop(), state) : super.run(request, state);
+        return request.consistent().isEmpty() ? carryOut(request.stop(), request, state) : super.run(request, state);
     }
 }

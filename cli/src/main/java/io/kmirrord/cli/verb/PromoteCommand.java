@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
             "Waits for zero lag, then makes the topics writable.",
             "Use it instead of switchover if the source does not run kmirrord. Stop the producers and consumers on the source first. It runs topic discovery, waits until the source is idle, has no open transaction and is fully replicated, syncs group offsets, stops replication, and compares with the source again.",
             "Every topic, partition or group that would be left behind is named. The exit code is 8 if it is found before the stop, and replication continues; it is 7 if it is found after the stop.",
-            "The wait, the stop and the final comparison each have their own --timeout. On a terminal, prompts for confirmation unless --yes is given."
+            "The wait, the stop and the final comparison each have their own --timeout. Prompts for confirmation; a script must pass --yes."
         })
 final class PromoteCommand extends MirrorRequestVerb<Promote> {
 

@@ -117,6 +117,7 @@ public final class Verbs {
         all.put("promote", () -> new PromoteCommand().line());
         all.put("switchover", () -> new SwitchoverCommand().line());
         all.put("failback", () -> new FailbackCommand().line());
+        all.put("reopen", ReopenCommand::new);
         all.put("end-drill", () -> new EndDrillCommand().line());
         all.put("sync", () -> new SyncCommand().line());
         all.put("rpo", () -> group(new Rpo(), new RpoSetCommand(), new RpoReleaseCommand()));
@@ -150,7 +151,7 @@ public final class Verbs {
                                 "stop",
                                 "Stops mirroring permanently and makes the topics writable.",
                                 "The source is not needed. Records that have not been replicated stay only on the source.",
-                                "On a terminal, prompts for confirmation unless --yes is given."));
+                                "Prompts for confirmation; a script must pass --yes."));
         all.put(
                 "failover",
                 () -> SiteArguments.addTo(
@@ -160,7 +161,7 @@ public final class Verbs {
                                         "Makes the topics writable immediately, without the source.",
                                         "Records that have not been replicated stay only on the source, and open transactions are aborted.",
                                         "Topics with transactions are first rewound to a point at which every transaction is whole or absent. Without such a point they stay read-only, and the exit code is 7.",
-                                        "On a terminal, prompts for confirmation unless --yes is given.",
+                                        "It is rejected while the source is running, unless it is a drill. Prompts for confirmation; a script must pass --yes unless the source is lost.",
                                         "Offline partitions stop automatically when they have a leader again.",
                                         "Several mirrors fail over concurrently after one prompt, which a script must confirm with --yes.")));
         all.put(

@@ -122,7 +122,8 @@ final class EveryCommandTest {
     void allCommandsAreCovered() {
         var root = Verbs.addTo(new CommandLine(CommandLine.Model.CommandSpec.create()));
         // serve does not end; AdminApiTest covers its responses. setup uses no state topic; SetupTest covers it.
-        assertThat(Stream.concat(LINES.stream().map(EveryCommandTest::verb), Stream.of("serve", "setup")))
+        // reopen names a mirror of another cluster; ClosedSourceTest covers it.
+        assertThat(Stream.concat(LINES.stream().map(EveryCommandTest::verb), Stream.of("serve", "setup", "reopen")))
                 .containsExactlyInAnyOrderElementsOf(leaves(root, ""));
     }
 
@@ -184,7 +185,7 @@ final class EveryCommandTest {
 
     @ParameterizedTest
     @MethodSource("lines")
-    void withoutATerminalOnlyIrreversibleCommandsWarn(String line) {
+    void withoutATerminalOnlyAFailoverProceedsUnconfirmed(String line) {
         var cluster = VerbFixture.west();
         // A switchover would otherwise wait for the responses of the daemons.
         cluster.state.seed(Samples.heartbeat(1, 600_000), Samples.heartbeat(2, 600_000));
@@ -193,6 +194,9 @@ final class EveryCommandTest {
         answers(run);
         assertThat(run.err().contains("proceeds without confirmation"))
                 .as(run.err())
-                .isEqualTo(Set.of("stop", "failover", "promote").contains(verb(line)));
+                .isEqualTo(verb(line).equals("failover"));
+        if (verb(line).equals("stop")) {
+            assertThat(run.err()).contains("KM2025", "pass --yes");
+        }
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.FakeCluster.Run;
 import io.kmirrord.cli.fake.Samples;
+import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
@@ -26,11 +27,20 @@ final class ScriptsTest {
     private final FakeCluster cluster = VerbFixture.west();
 
     @ParameterizedTest
-    @ValueSource(strings = {"stop", "failover", "promote"})
-    void withoutATerminalAStopProceedsAndWarns(String verb) {
+    @ValueSource(strings = {"stop west", "promote west", "failover west --drill"})
+    void withoutATerminalAStopNeedsYes(String line) {
         cluster.type(null);
         cluster.state.react(ScriptsTest::daemons);
-        Run run = cluster.run(verb, "west");
+        VerbFixture.refused(cluster, cluster.run(line.split(" ", -1)), CliError.NOT_AGREED, "pass --yes");
+        Run run = cluster.run((line + " --yes").split(" ", -1));
+        assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
+    }
+
+    @Test
+    void withoutATerminalAFailoverProceedsAndWarnsUnlessItsSourceIsKnownToRun() {
+        cluster.type(null);
+        cluster.state.react(ScriptsTest::daemons);
+        Run run = cluster.run("failover", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.err()).contains(WARNING);
         assertThat(VerbFixture.written(cluster, RecordValue.MirrorTopic.class))
@@ -58,11 +68,11 @@ final class ScriptsTest {
     }
 
     @Test
-    void withoutATerminalDeleteProceedsAndWarnsUnlessConfirmed() {
+    void withoutATerminalDeleteNeedsYes() {
         cluster.type(null);
         cluster.state.seed(Samples.mirror("one"), Samples.mirror("two"));
-        assertThat(cluster.run("delete", "one").err()).contains(WARNING);
+        VerbFixture.refused(cluster, cluster.run("delete", "one"), CliError.NOT_AGREED, "pass --yes");
         assertThat(cluster.run("delete", "two", "--yes").err()).doesNotContain("Warning");
-        assertThat(cluster.state.view().mirrors()).containsExactly("west");
+        assertThat(cluster.state.view().mirrors()).containsExactly("one", "west");
     }
 }

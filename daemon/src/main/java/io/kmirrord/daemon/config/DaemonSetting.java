@@ -128,6 +128,11 @@ public final class DaemonSetting {
             false,
             "Whether mirrors may specify a plaintext source by its addresses, without a profile; for evaluation."
                     + " Setting it to either value overrides the addresses that the host inherited in an upgrade");
+    static final Setting<Boolean> CLOSE_AFTER_FAILOVER = TABLE.flag(
+            "close.after.failover",
+            true,
+            "Whether this cluster [rejects writes](../runbooks/source-rejects-writes.md#after-a-failover) to topics that a cluster in `sources.dir`"
+                    + " has taken over with a failover. Set it to false on every host if that cluster's operators must not be able to close this one");
 
     static final Setting<Long> DISCOVERY_INTERVAL = TABLE.number(
             "discovery.interval.ms", 30_000, 100, 86_400_000, "Interval between checks for new topics on the source");

@@ -126,6 +126,11 @@ public final class ControllerCalls {
         return calls.send(new Request.DescribeRpoLimits(), Response.RpoLimits.class);
     }
 
+    /** Returns the moved clients as the local broker sees them. */
+    public CompletableFuture<Response.Move> describeMove() {
+        return calls.send(new Request.DescribeMove(), Response.Move.class);
+    }
+
     /** Returns the holds as the local broker sees them. */
     public CompletableFuture<Response.Holds> describeHolds(List<UUID> topicIds) {
         return calls.send(new Request.DescribeHolds(topicIds), Response.Holds.class);

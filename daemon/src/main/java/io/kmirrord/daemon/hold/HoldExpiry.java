@@ -42,7 +42,7 @@ record HoldExpiry(HoldCalls calls, LongSupplier nowMs) {
             throw e;
         }
         Map<Hold, List<UUID>> pending = seen.holds().entrySet().stream()
-                .filter(one -> one.getValue().isPending())
+                .filter(one -> one.getValue().isPending() && !one.getValue().isOfFailover())
                 .collect(Collectors.groupingBy(
                         Map.Entry::getValue, Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
         pending.forEach((hold, topicIds) -> {

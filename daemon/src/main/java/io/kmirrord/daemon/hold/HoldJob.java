@@ -47,7 +47,7 @@ final class HoldJob {
         try {
             Hold hold = Hold.parse(request.hold());
             if (offset < 0) {
-                offset = calls.put(new Request.PutHold(request.topicIds(), hold, request.moved(), request.force()));
+                offset = calls.put(new Request.PutHold(request.topicIds(), hold, moved(hold), request.force()));
             }
             Response.Holds seen = calls.describe(request.topicIds());
             Optional<String> waiting = seen.viewOffset() < offset
@@ -62,6 +62,15 @@ final class HoldJob {
         } catch (NoAnswerException | IllegalArgumentException e) {
             return Optional.of(failed(String.valueOf(e.getMessage()), nowMs));
         }
+    }
+
+    /** The controller replaces the list with a forced release, and a failover has moved no clients. */
+    private List<String> moved(Hold hold) {
+        if (!hold.isOfFailover()) {
+            return request.moved();
+        }
+        calls.catchUp();
+        return calls.moved();
     }
 
     private Optional<String> waiting(Hold hold, Response.Holds seen) {

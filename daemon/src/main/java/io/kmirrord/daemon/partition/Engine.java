@@ -7,6 +7,7 @@ import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;
 import io.kmirrord.daemon.source.SourceView;
+import io.kmirrord.protocol.WireClient;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Event;
 import io.kmirrord.statemachine.PartitionId;
@@ -411,6 +412,11 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
      */
     public CompletableFuture<SourceListing> allTopics(String mirror) {
         return checkProfiles().thenCompose(checked -> sources.of(mirror)).thenCompose(MirrorSource::allTopics);
+    }
+
+    /** Returns the client with which this daemon replicates a mirror. Thread-safe. */
+    public CompletableFuture<WireClient> client(String mirror) {
+        return sources.of(mirror).thenApply(MirrorSource::client);
     }
 
     /** Returns the Admin client of a mirror's source cluster. Thread-safe. */

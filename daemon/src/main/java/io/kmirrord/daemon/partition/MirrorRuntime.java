@@ -9,7 +9,6 @@ import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceView;
 import io.kmirrord.daemon.source.SourceWatcher;
 import io.kmirrord.statemachine.settings.SourceSettings;
-import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.util.List;
 import java.util.Set;
@@ -54,12 +53,10 @@ final class MirrorRuntime implements AutoCloseable {
         this.connection = connection;
         checks = Threads.pool("kmirrord-check-" + name, 1);
         rounds = new FetchRounds(parts.pace().of(name).interval(), parts.bridge());
-        String named = connection.profile().stateTopic();
-        StateTopicConfig there = StateTopicConfig.of(connection.profile().kafkaClient())
-                .withStateTopic(named.isEmpty() ? parts.stateConfig().stateTopic() : named)
-                .withProgressTopic(parts.stateConfig().progressTopic());
-        positions =
-                new SourcePositions(connection.client(), there, parts.topic().clusterId());
+        positions = new SourcePositions(
+                connection.client(),
+                connection.stateConfig(parts.stateConfig()),
+                parts.topic().clusterId());
         admin = connection.admin(name, settings);
         retentions = new SourceRetentions(wanted -> admin.configs().read(wanted), System::nanoTime);
         source = new MirrorSource(

@@ -10,6 +10,7 @@ import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.statetopic.StateTopicConfig;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -49,6 +50,13 @@ public record SourceConnection(SourceProfile profile, WireClient client) impleme
                 client::timeouts);
         TopicNames names = profile.policy().names();
         return names.hasPrefix() ? new PrefixedAdmin(admin, names) : admin;
+    }
+
+    /** Returns the config of the source's state topic, which has the destination's name unless the profile sets another. */
+    StateTopicConfig stateConfig(StateTopicConfig own) {
+        return StateTopicConfig.of(profile.kafkaClient())
+                .withStateTopic(profile.stateTopic().isEmpty() ? own.stateTopic() : profile.stateTopic())
+                .withProgressTopic(own.progressTopic());
     }
 
     /** Ends the wait after a rejected authentication, for one attempt: an operator's command must not get a remembered rejection. */

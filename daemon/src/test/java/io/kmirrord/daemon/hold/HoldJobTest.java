@@ -20,6 +20,7 @@ final class HoldJobTest implements HoldCalls {
     private static final Hold DRAINING = new Hold(1, Hold.Step.DRAINING, EXPIRES_MS, "west", "east-id");
 
     private final Map<UUID, Hold> holds = new HashMap<>();
+    private List<String> movedAfterPut = List.of();
     private long viewOffset = 10;
     private List<String> open = List.of();
     private List<String> completing = List.of();
@@ -28,12 +29,18 @@ final class HoldJobTest implements HoldCalls {
     @Override
     public long put(Request.PutHold request) {
         request.topicIds().forEach(id -> holds.put(id, request.hold()));
+        movedAfterPut = request.moved();
         return 10;
     }
 
     @Override
     public Response.Holds describe(List<UUID> topicIds) {
         return new Response.Holds(viewOffset, Map.copyOf(holds), open, completing, unsettled, List.of());
+    }
+
+    @Override
+    public List<String> moved() {
+        return List.of("APPS");
     }
 
     private HoldJob job(Hold.Step step) {
@@ -73,6 +80,15 @@ final class HoldJobTest implements HoldCalls {
         open = List.of();
         holds.put(TOPIC, DRAINING.at(Hold.Step.RELEASED));
         assertThat(job.poll(0).orElseThrow().done()).isFalse();
+    }
+
+    @Test
+    void reopeningAFormerSourceKeepsTheMovedClients() {
+        String released =
+                Hold.ofFailover(1, "west", "east-id").at(Hold.Step.RELEASED).toText();
+        HoldJob job = new HoldJob(this, new HoldRequest(1, List.of(TOPIC), released, List.of(), true, EXPIRES_MS));
+        assertThat(job.poll(0).orElseThrow().done()).isTrue();
+        assertThat(movedAfterPut).containsExactly("APPS");
     }
 
     @Test

@@ -58,7 +58,7 @@ class ClassArchiveIT {
                 "promote NAME --yes --quiet-period 1s",
                 "start NAME",
                 "plan failover NAME",
-                "failover NAME --yes")) {
+                "failover NAME --yes --accept SOURCE_RUNNING")) {
             mirrorctl.seconds(
                     Map.of("JDK_JAVA_OPTIONS", option + file),
                     line.replace("NAME", mirror).split(" ", -1));

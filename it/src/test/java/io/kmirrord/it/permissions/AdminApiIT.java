@@ -244,7 +244,7 @@ final class AdminApiIT {
     @Test
     @Order(4)
     void aTeamFailsOverItsOwnMirrorAndNoOther() {
-        String failover = "POST mirrors/team-%s/failover {'yes':true,'offsetGap':1000}";
+        String failover = "POST mirrors/team-%s/failover {'yes':true,'offsetGap':1000,'accept':['SOURCE_RUNNING']}";
         Reply hidden = api.send(RED, failover.formatted("blue"));
         assertThat(hidden.status()).isEqualTo(404);
         assertThat(hidden.text())

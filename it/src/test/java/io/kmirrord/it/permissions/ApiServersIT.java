@@ -185,7 +185,11 @@ final class ApiServersIT {
                         .toString())
                 .contains(SourceProbe.TOPIC.cause(), "kafka-transactions.sh")
                 .doesNotContain("withheld");
-        assertThat(two.ended(SHOP, one.send(SHOP, "POST mirrors/shop/failover {'yes':true,'consistent':true}"))
+        assertThat(two.ended(
+                                SHOP,
+                                one.send(
+                                        SHOP,
+                                        "POST mirrors/shop/failover {'yes':true,'consistent':true,'accept':['SOURCE_RUNNING']}"))
                         .toString())
                 .contains("KM2040", "BLOCKED", "orders-shop", RecoveryCause.NOT_RECORDED.text())
                 .doesNotContain("withheld");

@@ -32,7 +32,10 @@ record BridgedCluster(KafkaCluster cluster, Daemons daemons) {
         KafkaCluster cluster = bridges.installIn(brokers).start();
         System.setProperty(DaemonProcess.JVM_OPTIONS, String.join(" ", daemonJvmOptions));
         try {
-            Daemons daemons = new Daemons(cluster, bridges, dir.resolve("daemons"), release.classPath(), Map.of());
+            // The benchmarks keep writing to a source after its failover. Earlier releases reject the setting.
+            Map<String, String> settings =
+                    release.equals(Release.present()) ? Map.of("close.after.failover", "false") : Map.of();
+            Daemons daemons = new Daemons(cluster, bridges, dir.resolve("daemons"), release.classPath(), settings);
             cleanup.process(daemons);
             return new BridgedCluster(cluster, daemons);
         } finally {

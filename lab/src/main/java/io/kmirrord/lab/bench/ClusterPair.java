@@ -96,8 +96,17 @@ record ClusterPair(Run run, Cleanup cleanup, Path dir, Release release) {
                 Map.of("MIRRORCTL_CLUSTERS", dir.resolve("clusters.properties").toString());
         return (side, line) -> {
             run.note("mirrorctl --cluster " + side.name() + " " + line);
-            mirrorctl.seconds(environment, PATIENCE, ("--cluster " + side.name() + " " + line).split(" ", -1));
+            mirrorctl.seconds(
+                    environment,
+                    PATIENCE,
+                    ("--cluster " + side.name() + " " + insisting(line, release)).split(" ", -1));
         };
+    }
+
+    /** The benchmarks fail over beside a running source, because its restart would take longer than they do. */
+    static String insisting(String line, Release release) {
+        boolean asks = line.startsWith("failover ") && !line.contains("--drill") && release.equals(Release.present());
+        return asks ? line + " --accept SOURCE_RUNNING" : line;
     }
 
     /** Waits for liveness: a daemon is not ready until the first mirror has created the state topic. */
@@ -107,7 +116,7 @@ record ClusterPair(Run run, Cleanup cleanup, Path dir, Release release) {
 
     void change(Side side, String line) {
         run.note("mirrorctl --cluster " + side.name() + " " + line);
-        output(side, line + " --timeout " + PATIENCE.toSeconds() + "s");
+        output(side, insisting(line, Release.present()) + " --timeout " + PATIENCE.toSeconds() + "s");
     }
 
     String output(Side side, String line) {

@@ -27,7 +27,7 @@ record FailoverTime(String name, int topics, int partitionsPerTopic, int replica
     private static final String PRESENT = "this build, s";
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
-    private record Destination(String column, Admin admin, InstalledMirrorctl mirrorctl) {}
+    private record Destination(String column, Admin admin, InstalledMirrorctl mirrorctl, String failover) {}
 
     @Override
     public Duration budget() {
@@ -80,7 +80,7 @@ record FailoverTime(String name, int topics, int partitionsPerTopic, int replica
                         destination.column(),
                         round,
                         round > 0,
-                        mirrorctl.seconds(PATIENCE, "failover", "west", "--yes"));
+                        mirrorctl.seconds(PATIENCE, destination.failover().split(" ", -1)));
             }
         }
     }
@@ -108,6 +108,6 @@ record FailoverTime(String name, int topics, int partitionsPerTopic, int replica
                 source.bootstrapServers(),
                 "--set",
                 "replication.factor=" + replicas);
-        return new Destination(column, admin, mirrorctl);
+        return new Destination(column, admin, mirrorctl, ClusterPair.insisting("failover west --yes", release));
     }
 }

@@ -28,6 +28,15 @@ public enum FindingCode {
             Text.SHORT,
             "the source keeps the topics read-only until the switchover is run again",
             "run `mirrorctl switchover MIRROR{topics}` again, with the same options"),
+    FORMER_SOURCE(
+            Health.CRITICAL,
+            MoveRule.TWO_WRITERS,
+            Scope.ITEMS,
+            Subject.NONE,
+            Name.CODE,
+            Text.SHORT,
+            "another cluster has taken these topics over with a failover, and they have not been failed back",
+            "run `mirrorctl {source} list`, which prints the commands to fail back, to close the topics or to reopen them"),
     RPO_EXCEEDED(
             Health.CRITICAL,
             MoveRule.RPO,

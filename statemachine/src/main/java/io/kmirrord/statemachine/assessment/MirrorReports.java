@@ -54,6 +54,16 @@ public final class MirrorReports {
         return reports;
     }
 
+    /** Returns the topics that the source rejects writes to, because of a switchover's hold or an RPO limit. */
+    public static Set<String> closedOnSource(StateView view, String mirror) {
+        Map<String, RecordValue.SyncReport> reports = of(view, mirror, Map.of());
+        return Stream.of(FindingCode.SWITCHOVER_UNFINISHED, FindingCode.RPO_EXCEEDED)
+                .flatMap(code -> Stream.ofNullable(reports.get(code.subject().name())))
+                .flatMap(report -> report.skipped().stream())
+                .map(Skipped::name)
+                .collect(Collectors.toSet());
+    }
+
     /** The commands that daemons of 0.4.0 store for an orphaned limit do not name their cluster. */
     private static RecordValue.SyncReport aboutSource(RecordValue.SyncReport report) {
         List<Skipped> items = report.skipped().stream()

@@ -54,15 +54,18 @@ public record UnfinishedSwitchover(HeldTopics held, String command) {
 
     /** Reads the switchovers away from the cluster of a view, on the view's thread. */
     public static List<UnfinishedSwitchover> of(StateView view) {
+        return of(view, reported(view));
+    }
+
+    /** Returns the holds in the heartbeats of the running daemons. */
+    static List<HeldTopics> reported(StateView view) {
         Collection<RecordValue.Heartbeat> heartbeats = view.heartbeats().values();
         long newestMs =
                 heartbeats.stream().mapToLong(RecordValue.Heartbeat::atMs).max().orElse(0);
-        return of(
-                view,
-                heartbeats.stream()
-                        .filter(heartbeat -> newestMs - heartbeat.atMs() <= DEAD_MS)
-                        .flatMap(heartbeat -> heartbeat.holds().stream())
-                        .toList());
+        return heartbeats.stream()
+                .filter(heartbeat -> newestMs - heartbeat.atMs() <= DEAD_MS)
+                .flatMap(heartbeat -> heartbeat.holds().stream())
+                .toList();
     }
 
     /** The same for the given holds. A heartbeat can be older than the start of the reverse mirror. */
@@ -70,6 +73,9 @@ public record UnfinishedSwitchover(HeldTopics held, String command) {
         Map<String, Map<String, String>> commands = new HashMap<>();
         Map<Key, Set<String>> topics = new TreeMap<>(Comparator.comparing(Key::toString));
         for (HeldTopics held : holds) {
+            if (held.failover()) {
+                continue;
+            }
             Map<String, String> byTopic = commands.computeIfAbsent(held.mirror(), mirror -> commands(view, mirror));
             for (String topic : held.topics()) {
                 if (view.desiredByMirrors(topic).stream().allMatch(desired -> desired.state() == Desired.STOPPED)) {

@@ -24,6 +24,7 @@ import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.CutOwed;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.DrillEnd;
+import io.kmirrord.statemachine.view.HeldTopics;
 import io.kmirrord.statemachine.view.MinInSync;
 import io.kmirrord.statemachine.view.ReadinessSummary;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -65,6 +66,7 @@ final class AddedComponents {
             new Added(RecordValue.Heartbeat.class, "rehearsal", Rehearsal.NONE),
             new Added(RecordValue.Heartbeat.class, "bridge", BridgeCondition.NONE),
             new Added(RecordValue.Heartbeat.class, "salvageRoom", -1),
+            new Added(HeldTopics.class, "failover", false),
             new Added(BridgeCondition.class, "version", ""),
             new Added(Coordinated.class, "pointAgeMs", -1),
             new Added(Coordinated.class, "readiness", ReadinessSummary.NONE),

@@ -229,6 +229,22 @@ public sealed interface DaemonRequest extends RecordValue {
      */
     record RestrictRecovered(int nodeId, String topic, String replayer, long expiresMs) implements NodeRequest {}
 
+    /**
+     * Find out whether the source's leaders respond for the partitions that the node's broker leads. The outcome is done if all do, and
+     * not done if the source is unreachable. Otherwise there is none.
+     *
+     * @param topicIds empty: all topics of the mirror that are not stopped, or are stopped for a drill
+     */
+    record LeaderProbe(int nodeId, List<UUID> topicIds, long expiresMs) implements NodeRequest {
+
+        /** Key among the details of an outcome that is done: the number of partitions. */
+        public static final String PARTITIONS = "partitions";
+
+        public LeaderProbe {
+            topicIds = List.copyOf(topicIds);
+        }
+    }
+
     /** Test that every source broker accepts RPO confirmations. The outcome's details are {@link RpoOutcome.Probed}. */
     record RpoProbe(int nodeId, long expiresMs) implements NodeRequest {}
 

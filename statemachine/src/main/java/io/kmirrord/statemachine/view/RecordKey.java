@@ -106,6 +106,9 @@ public sealed interface RecordKey {
     /** A topic was failed over as a drill; written by that command before the stop, and removed when the drill ends. */
     record Drill(String mirror, String topic) implements OfTopic {}
 
+    /** Written by {@code failover} before the stop, and by the coordinator if that command had no verdict. */
+    record Takeover(String mirror, String topic) implements OfTopic {}
+
     /** Written by {@code end-drill} before it starts the topic. */
     record DrillEnd(String mirror, String topic) implements OfTopic {}
 

@@ -28,6 +28,7 @@ final class RecordTypes {
             entry(RecordKey.Verification.class, RecordValue.Verification.class),
             entry(RecordKey.Drill.class, RecordValue.Drill.class),
             entry(RecordKey.TombstoneHistory.class, TombstoneHistory.class),
+            entry(RecordKey.Takeover.class, Takeover.class),
             entry(RecordKey.DrillEnd.class, DrillEnd.class),
             entry(RecordKey.DrillOffsets.class, DrillOffsets.class),
             entry(RecordKey.RpoLimit.class, RpoLimit.class),

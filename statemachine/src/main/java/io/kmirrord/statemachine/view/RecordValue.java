@@ -47,6 +47,7 @@ public sealed interface RecordValue
                     Verification,
                     TombstoneHistory,
                     DrillEnd,
+                    Takeover,
                     DrillOffsets {
         long atMs();
 

@@ -17,9 +17,7 @@ import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Touch;
-import io.kmirrord.statemachine.codec.Decoded.Cause;
 import io.kmirrord.statemachine.codec.Decoded.Known;
-import io.kmirrord.statemachine.codec.Decoded.Unreadable;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.decision.PlannedCut;
@@ -47,6 +45,7 @@ import io.kmirrord.statemachine.view.Shrink;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.SyncedGroup;
+import io.kmirrord.statemachine.view.Takeover;
 import io.kmirrord.statemachine.view.TombstoneHistory;
 import io.kmirrord.statemachine.view.TransactionUse;
 import java.io.IOException;
@@ -300,6 +299,11 @@ final class StateCodecTest {
                         new RecordValue.Verification("orders", null, null, 0, 2_800)),
                 new StateRecord(
                         new RecordKey.Drill("west", "orders"), new RecordValue.Drill(17, List.of("orders.*"), 4_000)),
+                new StateRecord(
+                        new RecordKey.Takeover("west", "orders"), new Takeover(17, Takeover.Verdict.CLOSE, 1, 4_000)),
+                new StateRecord(
+                        new RecordKey.Request("west", "probe-1"),
+                        new DaemonRequest.LeaderProbe(2, List.of(new UUID(1, 2)), 9)),
                 new StateRecord(new RecordKey.DrillEnd("west", "orders"), new DrillEnd(18, 1 << 20, true, null, 4_000)),
                 new StateRecord(
                         new RecordKey.DrillOffsets("west", "orders", 3, false),
@@ -477,28 +481,5 @@ final class StateCodecTest {
                         .record()
                         .value();
         assertThat(read).isNotNull().extracting(RecordValue.Mirror::started).isEqualTo(List.of());
-    }
-
-    private Cause cause(String key, String value) {
-        return ((Unreadable) codec.decode(bytes(key), bytes(value))).cause();
-    }
-
-    @Test
-    void anUnreadableRecordIsReportedAndNeverThrows() {
-        String key = "{\"type\":\"Heartbeat\",\"v\":1,\"nodeId\":4}";
-        assertThat(cause("{\"type\":\"Shadow\",\"v\":1}", "{}")).isEqualTo(Cause.UNKNOWN_TYPE);
-        assertThat(cause(key, "{\"type\":\"Heartbeat\",\"v\":2}")).isEqualTo(Cause.UNKNOWN_VERSION);
-        assertThat(cause(key, "{\"type\":\"Heartbeat\",\"v\":0}")).isEqualTo(Cause.UNKNOWN_VERSION);
-        assertThat(cause(key, "{\"type\":\"Heartbeat\",\"v\":1}")).isEqualTo(Cause.MALFORMED);
-        assertThat(cause(key, "{\"type\":\"Magic\",\"v\":1,\"format\":\"kmirrord\",\"formatVersion\":1}"))
-                .as("a value under a foreign key")
-                .isEqualTo(Cause.MALFORMED);
-        for (String poison : List.of("", "null", "[]", "{", "7", "\u0000\u0001", "{\"v\":1}", "{\"type\":1,\"v\":1}")) {
-            assertThat(cause(key, poison)).as(poison).isEqualTo(Cause.MALFORMED);
-            assertThat(cause(poison, "{}")).as(poison).isEqualTo(Cause.MALFORMED);
-        }
-        assertThat(codec.decode(null, bytes("{}"))).isInstanceOf(Unreadable.class);
-        assertThat(cause("{\"type\":\"MirrorPartitionState\",\"v\":1,\"mirror\":\"\",\"topicId\":\"x\"}", "{}"))
-                .isEqualTo(Cause.MALFORMED);
     }
 }

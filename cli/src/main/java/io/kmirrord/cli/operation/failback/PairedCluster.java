@@ -36,7 +36,7 @@ public final class PairedCluster implements AutoCloseable {
     }
 
     public String name() {
-        return endpoint.name().orElseThrow();
+        return endpoint.name().orElse("this cluster");
     }
 
     /** Returns the caller's principal on this cluster. */

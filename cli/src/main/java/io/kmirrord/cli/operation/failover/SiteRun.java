@@ -10,6 +10,7 @@ import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.MoveCheck;
+import io.kmirrord.cli.operation.SourceGuard;
 import io.kmirrord.cli.plan.ConsistentPlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.DrillMarks;
@@ -132,11 +133,14 @@ public final class SiteRun {
             confirm(consent, dryRun(Collections.min(List.of(mode.timeout(), MovePreview.SURVEY_TIMEOUT))), all);
         }
         Consent given = new Consent(true, consent.terminal());
-        return each(
-                false,
-                (own, state, consistent) -> consistent
-                        ? failOverConsistently(own, state, mode, given)
-                        : plainRun(own, mode).carryOut(state, given));
+        return each(false, (own, state, consistent) -> {
+            Consent admitted = isDrill()
+                    ? given
+                    : new SourceGuard(own, state, options.choices().accepted()).admit(_ -> true, given);
+            return consistent
+                    ? failOverConsistently(own, state, mode, admitted)
+                    : plainRun(own, mode).carryOut(state, admitted);
+        });
     }
 
     private SiteReport dryRun(Duration timeout) {

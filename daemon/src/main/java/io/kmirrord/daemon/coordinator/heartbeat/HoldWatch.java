@@ -28,11 +28,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the topics that the local broker leads and that an unfinished switchover keeps read-only, and the moved clients. Both are in the metadata log,
+ * Finds the topics that the local broker leads and that an unfinished switchover or a failover keeps read-only, and the moved clients. Both are in the metadata log,
  * which neither {@code mirrorctl} nor the other cluster can read. Confined to its queue, except for {@link #start}.
  */
 public final class HoldWatch {
@@ -55,6 +56,7 @@ public final class HoldWatch {
     private final LongSupplier nowMs;
     private final Map<TopicIdPartition, String> led = new HashMap<>();
     private List<HeldTopics> held = List.of();
+    private List<HeldTopics> unclosed = List.of();
     private List<String> moved = List.of();
     private long requestedMs;
     private long checkedMs;
@@ -103,7 +105,15 @@ public final class HoldWatch {
 
     /** Returns the result of the last check. */
     public List<HeldTopics> topics() {
-        return held;
+        return Stream.concat(held.stream(), unclosed.stream()).toList();
+    }
+
+    /** Takes the topics that stay open after their failover, and checks the holds, which a failover may have changed. Thread-safe. */
+    public void failedOver(List<HeldTopics> open) {
+        queue.post(() -> {
+            unclosed = open;
+            requestedMs = nowMs.getAsLong();
+        });
     }
 
     /** Returns the listeners and principals whose clients were moved at the last check, sorted. */
@@ -165,8 +175,9 @@ public final class HoldWatch {
                         // An unreadable hold names no mirror, and readers would reject the whole heartbeat.
                         Names.isMirror(one.getKey().mirror()) ? one.getKey().mirror() : "unknown",
                         one.getKey().destination(),
-                        !one.getKey().isPending(),
-                        one.getValue()))
+                        !one.getKey().isPending() || one.getKey().isOfFailover(),
+                        one.getValue(),
+                        one.getKey().isOfFailover()))
                 .toList();
     }
 }

@@ -5,6 +5,8 @@ import io.kmirrord.protocol.security.ClientCertificate;
 import io.kmirrord.protocol.security.KafkaSecurity;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statemachine.settings.SourceSettings;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +70,24 @@ public final class SourceProfiles {
             throw new ProfileException(source.profile(), found.problem());
         }
         return found.profile();
+    }
+
+    /**
+     * Returns the names of all profiles, whether or not a mirror uses them.
+     *
+     * @throws IOException if the directory exists and cannot be listed
+     */
+    public List<String> names() throws IOException {
+        if (Files.notExists(dir)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(dir)) {
+            return files.map(file -> String.valueOf(file.getFileName()))
+                    .filter(name -> name.endsWith(".properties"))
+                    .map(name -> name.substring(0, name.lastIndexOf('.')))
+                    .sorted()
+                    .toList();
+        }
     }
 
     private SourceProfile unlisted(SourceSettings source) throws ProfileException {

@@ -39,6 +39,16 @@ public record Hold(long attempt, Step step, long expiresMs, String mirror, Strin
         RELEASED
     }
 
+    /** Returns the committed hold with which a source closes a topic after a failover. No step of it expires. */
+    public static Hold ofFailover(long attempt, String mirror, String destination) {
+        return new Hold(attempt, Step.COMMITTED, Long.MAX_VALUE, mirror, destination);
+    }
+
+    /** Returns whether it is a step of {@link #ofFailover}. */
+    public boolean isOfFailover() {
+        return expiresMs == Long.MAX_VALUE;
+    }
+
     /** Returns the same attempt at another step. */
     public Hold at(Step next) {
         return new Hold(attempt, next, expiresMs, mirror, destination);

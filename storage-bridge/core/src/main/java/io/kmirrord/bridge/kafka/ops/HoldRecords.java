@@ -101,12 +101,15 @@ final class HoldRecords {
         boolean stops = Stream.concat(Stream.of(fence.phase()), fence.exceptions().values().stream())
                 .anyMatch(phase -> phase.compareTo(Phase.STOPPING) >= 0);
         Hold hold = stops ? parse(FenceRecords.value(members, controller, key(topicId))) : null;
-        return hold == null || hold.step() == Hold.Step.RELEASED
-                ? List.of()
-                : List.of(
-                        FenceRecords.config(
-                                key(topicId), hold.at(Hold.Step.RELEASED).toText()),
-                        FenceRecords.config(MovedList.CONFIG_KEY, null));
+        if (hold == null || hold.step() == Hold.Step.RELEASED) {
+            return List.of();
+        }
+        ApiMessageAndVersion release =
+                FenceRecords.config(key(topicId), hold.at(Hold.Step.RELEASED).toText());
+        // A failover moves no clients, so the list belongs to the switchover of other topics.
+        return hold.isOfFailover()
+                ? List.of(release)
+                : List.of(release, FenceRecords.config(MovedList.CONFIG_KEY, null));
     }
 
     private static String key(UUID topicId) {
