@@ -90,11 +90,6 @@ final class ReadinessItems {
                         "a synced group also has members on the destination. Whenever it has none, the sync advances it to the source's offsets",
                         "stop it, or list it in groups.exclude, so that its offsets are not synced"),
                 item(
-                                Precaution.MIN_ISR,
-                                "a write with acks=all would wait for fewer replicas than on the source. min.insync.replicas is never synced",
-                                "set topic.config.min.insync.replicas")
-                        .with(Fact.COST, "a partition with fewer in-sync replicas cannot fail over"),
-                item(
                                 Precaution.AUTO_CREATE,
                                 "a destination broker has auto.create.topics.enable=true",
                                 "turn it off in server.properties")

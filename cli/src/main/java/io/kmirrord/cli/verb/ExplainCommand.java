@@ -16,7 +16,7 @@ final class ExplainCommand extends ClusterVerb {
     @Parameters(
             paramLabel = "NAME",
             description =
-                    "A code such as KM2026, DISK_LOW or min-isr, a topic, a partition such as orders-3, or a consumer group.")
+                    "A code such as KM2026, DISK_LOW or auto-create, a topic, a partition such as orders-3, or a consumer group.")
     private String name = "";
 
     @Override

@@ -61,7 +61,12 @@ final class CodesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"DISK_LO, DISK_LOW", "diverged, SOURCE_DIVERGED", "2026, KM2026", "min.isr, min-isr", "LAGING, LAGGING"
+    @CsvSource({
+        "DISK_LO, DISK_LOW",
+        "diverged, SOURCE_DIVERGED",
+        "2026, KM2026",
+        "auto.create, auto-create",
+        "LAGING, LAGGING"
     })
     void theNearestCodeComesFirst(String name, String nearest) {
         assertThat(Codes.nearest(name)).hasSize(3).doesNotHaveDuplicates().startsWith(nearest);

@@ -28,7 +28,8 @@ final class ExplainCodeTest {
     @Test
     void eachKindOfCodeIsExplainedWithoutACluster() throws IOException {
         StringBuilder shown = new StringBuilder();
-        for (String code : List.of("km1005", "Disk_Low", "GROUP_ACTIVE", "NO_PATTERN", "held", "denied", "min-isr")) {
+        for (String code :
+                List.of("km1005", "Disk_Low", "GROUP_ACTIVE", "NO_PATTERN", "held", "denied", "auto-create")) {
             Run run = withoutCluster("explain " + code);
             assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
             assertThat(run.err()).isEmpty();

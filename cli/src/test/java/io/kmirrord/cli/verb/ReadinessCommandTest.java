@@ -148,13 +148,7 @@ final class ReadinessCommandTest {
                         .stored());
         cluster.progress.clear();
         tornTransactions(List.of("orders"));
-        Stream.of(
-                        Precaution.ACLS,
-                        Precaution.USERS,
-                        Precaution.MIN_ISR,
-                        Precaution.QUOTAS,
-                        Precaution.FAILBACK,
-                        Precaution.SWITCHOVER)
+        Stream.of(Precaution.ACLS, Precaution.USERS, Precaution.QUOTAS, Precaution.FAILBACK, Precaution.SWITCHOVER)
                 .forEach(item -> items.put(item, ReadinessItem.of(Risk.SOURCE_UNAVAILABLE)));
         String out = check(ExitCode.PARTIAL, ExitCode.PARTIAL);
         assertThat(out).containsOnlyOnce("Connection refused").doesNotContain("mirrorctl config", "--drill");
@@ -173,10 +167,6 @@ final class ReadinessCommandTest {
                 .forEach(name ->
                         cluster.state.seed(Samples.failed("west", name, 0, FailureCode.SOURCE_DIVERGED, 1, -1)));
         tornTransactions(topics.subList(1, count));
-        items.put(
-                Precaution.MIN_ISR,
-                ReadinessItem.of(Risk.LOWER_MIN_ISR, topics.subList(1, count), List.of())
-                        .resolvedBy(List.of(), Map.of("topic.config.min.insync.replicas", "2")));
         Golden.check("check-" + count + "-damaged.txt", check(ExitCode.OK, ExitCode.PARTIAL));
         assertThat(cluster.run("check", "west", "--all").out()).contains(topics);
     }

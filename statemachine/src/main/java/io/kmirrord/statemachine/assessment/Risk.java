@@ -77,14 +77,6 @@ public enum Risk {
             Status.OPEN,
             "groups run on both clusters, so the sync could make them skip records",
             "stop them on the destination, or list them in groups.exclude"),
-    LOWER_MIN_ISR(
-            Status.OPEN,
-            "acks=all would wait for fewer replicas than on the source",
-            "raise it with the mirror's topic.config.min.insync.replicas"),
-    MIN_ISR_NOT_RAISABLE(
-            Status.OPEN,
-            "acks=all would wait for fewer replicas than on the source",
-            "set topic.config.min.insync.replicas once every topic has more in-sync replicas than that"),
     AUTO_CREATION(
             Status.OPEN,
             "a client could create a topic before the mirror does, which then is not replicated",

@@ -33,15 +33,15 @@ public final class BrokerKeys {
             "log.retention.bytes",
             "log.retention.hours",
             "log.retention.minutes",
-            "log.retention.ms");
+            "log.retention.ms",
+            "min.insync.replicas");
 
     /** Compared by other items of the readiness report. Those of topic defaults also respect each topic's own value. */
     private static final Map<String, Precaution> OF_OTHER_ITEMS = Map.of(
             "authorizer.class.name", Precaution.ACLS,
             "auto.create.topics.enable", Precaution.AUTO_CREATE,
             "log.segment.bytes", Precaution.HEALTH,
-            "message.max.bytes", Precaution.HEALTH,
-            "min.insync.replicas", Precaution.MIN_ISR);
+            "message.max.bytes", Precaution.HEALTH);
 
     /** Enables share groups without the feature, in Kafka 4.1 and 4.2. */
     static final String SHARE_ENABLE = "group.share.enable";

@@ -24,7 +24,6 @@ public enum Precaution {
     USERS,
     BROKER_SETTINGS,
     GROUPS,
-    MIN_ISR,
     AUTO_CREATE,
     QUOTAS,
     FAILBACK,
@@ -40,9 +39,9 @@ public enum Precaution {
     public static final String BROKER_KEY = "broker-settings:";
 
     /** Items of earlier releases, which {@link #DISMISSED} still accepts. */
-    private static final Set<String> FORMER = Set.of("state-logs", "offset-gap", "mark", "changelogs");
+    private static final Set<String> FORMER = Set.of("min-isr", "state-logs", "offset-gap", "mark", "changelogs");
 
-    /** Returns the name for operators, such as {@code min-isr}. */
+    /** Returns the name for operators, such as {@code auto-create}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

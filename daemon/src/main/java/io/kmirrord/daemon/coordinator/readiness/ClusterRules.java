@@ -2,110 +2,26 @@
 package io.kmirrord.daemon.coordinator.readiness;
 
 import io.kmirrord.bridge.hold.Hold;
-import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.SourceSite;
-import io.kmirrord.daemon.sync.configs.ConfigAnswer;
-import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
-import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
 import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.brokers.BrokerConfig;
-import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.function.Function;
-import java.util.stream.Stream;
-import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates the destination's brokers, and the readiness for a failback. Blocks. */
 record ClusterRules(Reads reads) {
     /** Generous, because it compares the clocks of two sites. */
     private static final Duration SILENT_AFTER = Duration.ofMinutes(2);
-
-    ReadinessItem minInSync() {
-        Map<String, ConfigAnswer> source =
-                reads.source(Reads.Permission.TOPICS, admin -> admin.configs().read(reads.facts.running()));
-        Map<String, Integer> sourceReplicas = new HashMap<>();
-        reads.sourceMetadata()
-                .topics()
-                .forEach(topic -> topic.partitions()
-                        .forEach(partition -> sourceReplicas.merge(
-                                String.valueOf(topic.name()),
-                                partition.replicas().size(),
-                                Math::max)));
-        List<String> lower = new ArrayList<>();
-        List<String> unreadOnSource = new ArrayList<>();
-        List<String> unread = new ArrayList<>();
-        int highest = 0;
-        for (String name : reads.facts.running()) {
-            // Kafka waits for no more replicas than a partition has.
-            int required = Math.min(
-                    minimum(Optional.ofNullable(source.get(name)).map(ConfigAnswer::configs)),
-                    sourceReplicas.getOrDefault(name, 0));
-            int present = Math.min(minimum(reads.configs(name)), fewest(name, DestinationAccess.Partition::replicas));
-            highest = Math.max(highest, Math.max(required, present));
-            if (present == 0) {
-                unread.add(name);
-            } else if (required == 0) {
-                unreadOnSource.add(name);
-            } else if (present < required) {
-                lower.add(name);
-            }
-        }
-        if (!lower.isEmpty()) {
-            return raising(lower, highest);
-        }
-        if (!unreadOnSource.isEmpty()) {
-            throw reads.failed(
-                    Place.SOURCE,
-                    "no min.insync.replicas for "
-                            + NameList.of(new TreeSet<>(unreadOnSource)).stored());
-        }
-        return ReadinessItem.ifAny(Risk.DESTINATION_UNREAD, unread, List.of());
-    }
-
-    /** The setting applies to all topics, and each must still be able to fail over after it has lost a broker. */
-    private ReadinessItem raising(List<String> lower, int minimum) {
-        boolean safe = reads.facts.running().stream()
-                .allMatch(name -> fewest(name, DestinationAccess.Partition::inSync) > minimum);
-        return safe
-                ? ReadinessItem.of(Risk.LOWER_MIN_ISR, lower, List.of())
-                        .resolvedBy(
-                                List.of(),
-                                Map.of(
-                                        "topic.config." + TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG,
-                                        Integer.toString(minimum)))
-                : ReadinessItem.of(Risk.MIN_ISR_NOT_RAISABLE, lower, List.of());
-    }
-
-    /** Returns 0 for a topic that is missing on the destination. */
-    private int fewest(String name, Function<DestinationAccess.Partition, List<Integer>> brokers) {
-        return Stream.ofNullable(reads.topics().get(name))
-                .flatMap(topic -> topic.partitions().stream())
-                .map(brokers)
-                .mapToInt(List::size)
-                .min()
-                .orElse(0);
-    }
-
-    /** Returns 0 if it is unknown. */
-    private static int minimum(Optional<TopicConfigs> configs) {
-        return configs.map(read -> read.effective(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG))
-                .filter(value -> value.matches("[0-9]{1,9}"))
-                .map(Integer::valueOf)
-                .orElse(0);
-    }
 
     ReadinessItem autoCreation() {
         List<String> enabled = new ArrayList<>();

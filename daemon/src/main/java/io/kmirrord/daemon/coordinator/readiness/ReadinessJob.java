@@ -147,7 +147,6 @@ public final class ReadinessJob {
             case BROKER_SETTINGS -> new BrokerRules(reads).settings();
             case QUOTAS -> new AccountRules(reads).quotas();
             case GROUPS -> consumers.groups();
-            case MIN_ISR -> new ClusterRules(reads).minInSync();
             case AUTO_CREATE -> new ClusterRules(reads).autoCreation();
             case FAILBACK -> new ClusterRules(reads).failback();
             case SWITCHOVER -> new ClusterRules(reads).switchover();

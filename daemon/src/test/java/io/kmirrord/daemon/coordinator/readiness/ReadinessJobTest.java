@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
-import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.SourceSite;
 import io.kmirrord.daemon.fake.FakeAcls;
 import io.kmirrord.daemon.fake.FakeAdmin;
@@ -134,8 +133,7 @@ final class ReadinessJobTest {
         expect(Precaution.USERS, Risk.SOURCE_UNAVAILABLE);
         assertThat(job.summary().open()).containsExactly("transactions", "order", "auto-create", "drill");
         assertThat(job.summary().unknown())
-                .containsExactly(
-                        "topics", "acls", "users", "broker-settings", "min-isr", "quotas", "failback", "switchover");
+                .containsExactly("topics", "acls", "users", "broker-settings", "quotas", "failback", "switchover");
     }
 
     @Test
@@ -297,7 +295,7 @@ final class ReadinessJobTest {
 
     @Test
     void theItemsOfEarlierReleasesCanStillBeDismissed() {
-        set(Map.of(Precaution.DISMISSED, "state-logs,offset-gap,mark,changelogs,drill"));
+        set(Map.of(Precaution.DISMISSED, "state-logs,offset-gap,mark,changelogs,min-isr,drill"));
         expect(Precaution.DRILL, Risk.ACCEPTED);
     }
 
@@ -309,21 +307,6 @@ final class ReadinessJobTest {
         expect(Precaution.GROUPS, Risk.GROUP_ON_BOTH, "orders");
         set(Map.of("groups.exclude", "both"));
         expect(Precaution.GROUPS, Risk.NONE);
-    }
-
-    @Test
-    void theMinimumIsrIsRaisedOnlyWithAReplicaToSpare() {
-        expect(Precaution.MIN_ISR, Risk.NONE);
-        source.fakeConfigs().inherit("min.insync.replicas", "2");
-        assertThat(expect(Precaution.MIN_ISR, Risk.LOWER_MIN_ISR, "orders").settings())
-                .containsEntry("topic.config.min.insync.replicas", "2");
-        site.destination.topic(new DestinationAccess.Topic(
-                "orders",
-                UUID.randomUUID(),
-                List.of(new DestinationAccess.Partition(0, 1, List.of(1, 2, 3), List.of(1, 2)))));
-        assertThat(expect(Precaution.MIN_ISR, Risk.MIN_ISR_NOT_RAISABLE, "orders")
-                        .settings())
-                .isEmpty();
     }
 
     @Test
