@@ -234,7 +234,7 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            Consumer group offsets of mirror {{ $labels.mirror }} were last compared with the source
+            Consumer group offsets of mirror {{ $labels.mirror }} were read on the source
             {{ $value | humanizeDuration }} ago: after a failover, consumers may reprocess the records of that period
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordgroupsnotsynced
 

@@ -14,8 +14,9 @@ import java.util.List;
  *
  * @param patterns which topics; empty: all of the mirror
  * @param quiet for how long the source must be idle before the stop
+ * @param confirmConsumers whether groups that run on both clusters may keep their offsets on the destination
  */
-public record PromotePlan(String mirror, TopicPatterns patterns, Duration quiet) {
+public record PromotePlan(String mirror, TopicPatterns patterns, Duration quiet, boolean confirmConsumers) {
     /**
      * Returns the selected topics that are not stopped, in order.
      *
@@ -40,6 +41,7 @@ public record PromotePlan(String mirror, TopicPatterns patterns, Duration quiet)
 
     /** Returns a request; the parameters are those of {@link DaemonRequest.PromotionCheck}. */
     public DaemonRequest request(long stoppedMs, long expiresMs) {
-        return new DaemonRequest.PromotionCheck(patterns.texts(), quiet.toMillis(), stoppedMs, expiresMs, true);
+        return new DaemonRequest.PromotionCheck(
+                patterns.texts(), quiet.toMillis(), stoppedMs, expiresMs, true, confirmConsumers);
     }
 }

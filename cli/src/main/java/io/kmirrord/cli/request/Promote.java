@@ -24,6 +24,9 @@ public record Promote(ChangeMode mode, PromotePlan plan, Set<String> accepted) i
                     "DURATION",
                     "How long the source must receive no writes before the stop; default " + QUIET_PERIOD.toSeconds()
                             + "s. Choose more than the longest pause of any producer. It is added to --timeout."),
+            Parameter.flag(
+                    Field.CONFIRM_CONSUMERS,
+                    "Proceed although a group runs on both clusters, and so keeps its own offsets on the destination."),
             Parameter.NO_WAIT.hidden(),
             Parameter.TIMEOUT,
             Parameter.DRY_RUN,
@@ -36,7 +39,10 @@ public record Promote(ChangeMode mode, PromotePlan plan, Set<String> accepted) i
         return new Promote(
                 given.mode(),
                 new PromotePlan(
-                        given.mirror(), given.patterns(Field.TOPICS), given.duration(Field.QUIET_PERIOD, QUIET_PERIOD)),
+                        given.mirror(),
+                        given.patterns(Field.TOPICS),
+                        given.duration(Field.QUIET_PERIOD, QUIET_PERIOD),
+                        given.has(Field.CONFIRM_CONSUMERS)),
                 given.accepted());
     }
 

@@ -92,6 +92,7 @@ record ClusterSurvey(AdminSession session) {
                                 .orElse(Map.of()),
                         features,
                         optional(brokers.groups(synced), "listing groups")
+                                .map(ClusterBrokers.Groups::byFeature)
                                 .orElse(Map.of())
                                 .keySet()),
                 optional(

@@ -276,17 +276,16 @@ final class MirrorLease implements AutoCloseable {
     }
 
     private void checkPromotion(RecordKey.Request key, DaemonRequest.PromotionCheck request) {
-        List<Rounds> offsets = List.of(groups.rounds(), shares.rounds());
         Surveyor surveyor = new Surveyor(calls, this::discoverNow);
-        Promotion promotion = new Promotion(surveyor, offsets, settings(), request);
+        Promotion promotion = new Promotion(surveyor, List.of(groups, shares), settings(), request);
         questions.soon(request("promotion", new RepeatedCheck(calls, key, request.expiresMs(), promotion)::run));
     }
 
     private void checkSwitchover(RecordKey.Request key, DaemonRequest.SwitchoverCheck request) {
         switchovers.expect();
         topics.soon(holds);
-        Switchover switchover = new Switchover(
-                new Surveyor(calls, this::discoverNow), List.of(groups.rounds(), shares.rounds()), settings(), request);
+        Switchover switchover =
+                new Switchover(new Surveyor(calls, this::discoverNow), List.of(groups, shares), settings(), request);
         questions.soon(request("switchover", new RepeatedCheck(calls, key, request.expiresMs(), switchover)::run));
     }
 

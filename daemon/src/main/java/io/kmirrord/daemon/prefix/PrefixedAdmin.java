@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.prefix;
 
+import io.kmirrord.daemon.source.AdminTransactions;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
 import io.kmirrord.daemon.sync.acls.SourceAcls;
@@ -53,7 +54,8 @@ public record PrefixedAdmin(SourceAdmin source, TopicNames names) implements Sou
     }
 
     @Override
-    public CompletableFuture<Set<Long>> transactionalProducers(Set<TopicPartition> partitions, Duration timeout) {
+    public CompletableFuture<AdminTransactions.Producers> transactionalProducers(
+            Set<TopicPartition> partitions, Duration timeout) {
         return source.transactionalProducers(Renaming.ofPartitions(names).source(partitions), timeout);
     }
 

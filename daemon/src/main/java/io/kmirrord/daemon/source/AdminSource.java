@@ -170,7 +170,8 @@ public final class AdminSource implements SourceAdmin {
     }
 
     @Override
-    public CompletableFuture<Set<Long>> transactionalProducers(Set<TopicPartition> partitions, Duration timeout) {
+    public CompletableFuture<AdminTransactions.Producers> transactionalProducers(
+            Set<TopicPartition> partitions, Duration timeout) {
         return made().thenCompose(made -> AdminTransactions.producers(made, partitions, timeout));
     }
 

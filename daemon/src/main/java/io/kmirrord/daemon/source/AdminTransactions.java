@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.DescribeProducersResult;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.ProducerState;
-import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
 
@@ -24,23 +24,38 @@ import org.apache.kafka.common.errors.AuthorizationException;
 public final class AdminTransactions {
     private AdminTransactions() {}
 
-    static CompletableFuture<Set<Long>> producers(Admin admin, Set<TopicPartition> partitions, Duration timeout) {
+    /**
+     * The transactional producers of some partitions.
+     *
+     * @param failures one for each partition whose producers are missing from {@code ids}
+     */
+    public record Producers(Set<Long> ids, List<Throwable> failures) {}
+
+    /** Waits for half of the time that is left, so that a partition without a leader leaves time for the others. */
+    static CompletableFuture<Producers> producers(Admin admin, Set<TopicPartition> partitions, Duration timeout) {
         Set<Long> found = ConcurrentHashMap.newKeySet();
-        return ProducerChunks.forEach(
-                        partitions,
-                        timeout,
-                        (chunk, options) -> Answers.future(
-                                        admin.describeProducers(chunk, options).all())
-                                .thenApply(states -> {
-                                    List<ProducerState> all = states.values().stream()
-                                            .flatMap(state -> state.activeProducers().stream())
-                                            .toList();
-                                    all.stream()
-                                            .filter(AdminTransactions::isTransactional)
-                                            .forEach(producer -> found.add(producer.producerId()));
-                                    return all.size();
-                                }))
-                .thenApply(done -> found);
+        Map<TopicPartition, Throwable> failed = new ConcurrentHashMap<>();
+        return ProducerChunks.forEach(partitions, timeout, (chunk, options) -> {
+                    DescribeProducersResult result =
+                            admin.describeProducers(chunk, options.timeoutMs((options.timeoutMs() + 1) / 2));
+                    AtomicInteger listed = new AtomicInteger();
+                    return CompletableFuture.allOf(chunk.stream()
+                                    .map(partition -> Answers.future(result.partitionResult(partition))
+                                            .thenAccept(state -> {
+                                                listed.addAndGet(
+                                                        state.activeProducers().size());
+                                                state.activeProducers().stream()
+                                                        .filter(AdminTransactions::isTransactional)
+                                                        .forEach(producer -> found.add(producer.producerId()));
+                                            })
+                                            .exceptionally(problem -> {
+                                                failed.put(partition, Problems.unwrap(problem));
+                                                return null;
+                                            }))
+                                    .toArray(CompletableFuture<?>[]::new))
+                            .thenApply(_ -> listed.get());
+                })
+                .thenApply(_ -> new Producers(found, List.copyOf(failed.values())));
     }
 
     /** Returns, for each partition that responds in time, whether it has one. Fails only for a missing permission. */
@@ -70,15 +85,27 @@ public final class AdminTransactions {
                 || producer.currentTransactionStartOffset().isPresent();
     }
 
+    /** Leaves out the ids of brokers that do not respond within half of the timeout, unless none responds. */
     static CompletableFuture<Map<Long, String>> ids(Admin admin, Set<Long> producers, Duration timeout) {
-        ListTransactionsOptions options =
-                new ListTransactionsOptions().filterProducerIds(producers).timeoutMs((int) timeout.toMillis());
+        ListTransactionsOptions options = new ListTransactionsOptions()
+                .filterProducerIds(producers)
+                .timeoutMs((int) (timeout.toMillis() + 1) / 2);
         // Two brokers can list an id while its coordinator moves.
-        return Answers.future(admin.listTransactions(options).all())
-                .thenApply(listings -> listings.stream()
-                        .collect(Collectors.toMap(
-                                TransactionListing::producerId,
-                                TransactionListing::transactionalId,
-                                (one, same) -> one)));
+        Map<Long, String> ids = new ConcurrentHashMap<>();
+        return Answers.future(admin.listTransactions(options).byBrokerId()).thenCompose(brokers -> {
+            List<CompletableFuture<Void>> responses = brokers.values().stream()
+                    .map(response -> Answers.future(response)
+                            .thenAccept(listings ->
+                                    listings.forEach(one -> ids.put(one.producerId(), one.transactionalId()))))
+                    .toList();
+            return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
+                    .handle((_, problem) -> {
+                        if (problem != null
+                                && responses.stream().allMatch(CompletableFuture::isCompletedExceptionally)) {
+                            throw new CompletionException(Problems.unwrap(problem));
+                        }
+                        return ids;
+                    });
+        });
     }
 }

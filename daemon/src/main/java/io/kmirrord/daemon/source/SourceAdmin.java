@@ -52,8 +52,9 @@ public interface SourceAdmin extends AutoCloseable {
      */
     CompletableFuture<Map<TopicPartition, List<String>>> producers(Set<TopicPartition> partitions, long sinceMs);
 
-    /** Requests the producer ids that have written transactions to partitions and have not expired; fails if any partition does. */
-    CompletableFuture<Set<Long>> transactionalProducers(Set<TopicPartition> partitions, Duration timeout);
+    /** Requests the producer ids that have written transactions to partitions and have not expired. */
+    CompletableFuture<AdminTransactions.Producers> transactionalProducers(
+            Set<TopicPartition> partitions, Duration timeout);
 
     /**
      * Requests the transactional ids of at least one producer id. Brokers omit, without an error, those that our principal may not

@@ -25,6 +25,7 @@ public final class Rounds {
     private final Consumer<String> failed;
     private final LastSuccess success = new LastSuccess();
     private volatile Duration interval = FIRST;
+    private Duration trailing = Duration.ZERO;
     private String lastProblem = "";
 
     /**
@@ -40,6 +41,11 @@ public final class Rounds {
 
     public void interval(Duration between) {
         interval = between;
+    }
+
+    /** Called by a round whose result is that much older than its end. */
+    public synchronized void trailing(Duration age) {
+        trailing = age;
     }
 
     /** Returns the age of the last successful round. Does not block. */
@@ -67,7 +73,7 @@ public final class Rounds {
         try {
             // If the source was closed during the round, the new connection exists by now.
             List<Skipped> skipped = Calls.again(SourceClosedException.class, this::round);
-            success.started(startedNanos);
+            success.started(startedNanos - Math.max(0, trailing.toNanos() - (System.nanoTime() - startedNanos)));
             lastProblem = "";
             return skipped;
         } catch (NoAnswerException e) {

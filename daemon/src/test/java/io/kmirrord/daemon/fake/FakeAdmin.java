@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.fake;
 
+import io.kmirrord.daemon.source.AdminTransactions;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
 import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.jspecify.annotations.Nullable;
 
 /** The admin interface of a source in memory. Thread-safe by one lock. */
@@ -31,6 +33,7 @@ public final class FakeAdmin implements SourceAdmin {
     private final FakeAcls acls = new FakeAcls("source");
     private final Map<TopicPartition, List<String>> producers = new HashMap<>();
     private final Map<TopicPartition, Set<Long>> transactional = new HashMap<>();
+    private final Set<TopicPartition> withoutProducers = new HashSet<>();
     private final Map<Long, String> transactionalIds = new HashMap<>();
     private CompletableFuture<?> transactionResponses = CompletableFuture.completedFuture(true);
 
@@ -138,12 +141,22 @@ public final class FakeAdmin implements SourceAdmin {
         return CompletableFuture.completedFuture(found);
     }
 
+    /** Makes the listing of one partition's producers fail. */
+    public synchronized void failProducers(TopicPartition partition) {
+        withoutProducers.add(partition);
+    }
+
     @Override
-    public synchronized CompletableFuture<Set<Long>> transactionalProducers(
+    public synchronized CompletableFuture<AdminTransactions.Producers> transactionalProducers(
             Set<TopicPartition> partitions, Duration timeout) {
-        return transactionResponses.thenApply(ready -> partitions.stream()
-                .flatMap(partition -> transactional.getOrDefault(partition, Set.of()).stream())
-                .collect(Collectors.toSet()));
+        return transactionResponses.thenApply(ready -> new AdminTransactions.Producers(
+                partitions.stream()
+                        .flatMap(partition -> transactional.getOrDefault(partition, Set.of()).stream())
+                        .collect(Collectors.toSet()),
+                partitions.stream()
+                        .filter(withoutProducers::contains)
+                        .<Throwable>map(_ -> new NotLeaderOrFollowerException("no leader"))
+                        .toList()));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.kmirrord.statemachine.brokers.FeatureLevel;
 import io.kmirrord.statemachine.brokers.GroupFeature;
 import io.kmirrord.statetopic.kafka.ClusterBrokers;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,9 +22,16 @@ public final class FakeBrokers implements ClusterBrokers {
     private final Map<String, FeatureLevel> features = new HashMap<>();
     private final Map<String, GroupFeature> groups = new HashMap<>();
 
+    private List<String> unlisted = List.of();
+
     /** @param running supplies the ids of the running brokers, which all have the same configs */
     public FakeBrokers(Supplier<Set<Integer>> running) {
         this.running = running;
+    }
+
+    /** Makes the listing of groups incomplete. */
+    public synchronized void unlisted(String why) {
+        unlisted = List.of(why);
     }
 
     /** Sets a config in the brokers' files; an empty value stands for a hidden one. */
@@ -59,9 +67,11 @@ public final class FakeBrokers implements ClusterBrokers {
     }
 
     @Override
-    public synchronized CompletableFuture<Map<GroupFeature, Set<String>>> groups(Predicate<String> selected) {
-        return CompletableFuture.completedFuture(groups.keySet().stream()
-                .filter(selected)
-                .collect(Collectors.groupingBy(groups::get, Collectors.toSet())));
+    public synchronized CompletableFuture<Groups> groups(Predicate<String> selected) {
+        return CompletableFuture.completedFuture(new Groups(
+                groups.keySet().stream()
+                        .filter(selected)
+                        .collect(Collectors.groupingBy(groups::get, Collectors.toSet())),
+                unlisted));
     }
 }

@@ -91,6 +91,17 @@ final class ConnectIT {
             assertThat(sites.run(ExitCode.OK, PLAN + " --confirm-consumers")).contains("CONNECT_ON_BOTH");
         }
         soon().untilAsserted(() -> assertThat(describe()).contains("MIRRORING").doesNotContain("CONNECT_ON_BOTH"));
+        // The sink's group has run on both clusters. Its deletion is rejected until the member's session has ended.
+        soon().ignoreExceptions().until(() -> {
+            sites.site("east")
+                    .offsets()
+                    .admin()
+                    .deleteConsumerGroups(List.of(ConnectWorker.SINK_GROUP))
+                    .all()
+                    .get();
+            return true;
+        });
+        soon().untilAsserted(() -> assertThat(describe()).doesNotContain("GROUP_ON_BOTH"));
     }
 
     @Test

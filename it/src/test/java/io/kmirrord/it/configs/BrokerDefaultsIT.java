@@ -80,8 +80,9 @@ final class BrokerDefaultsIT {
                     new NewTopic("dlq.jobs", 1, (short) 1)
                             .configs(Map.of("errors.deadletterqueue.group.enable", "true")));
             groups.set("workers", new TopicPartition("jobs", 0), 0);
-            assertThat(brokers.groups(any -> true).join()).isEqualTo(Map.of(GroupFeature.SHARE, Set.of("workers")));
-            assertThat(brokers.groups(any -> false).join()).isEmpty();
+            assertThat(brokers.groups(any -> true).join().byFeature())
+                    .isEqualTo(Map.of(GroupFeature.SHARE, Set.of("workers")));
+            assertThat(brokers.groups(any -> false).join().byFeature()).isEmpty();
 
             AlterConfigOp queue = new AlterConfigOp(
                     new ConfigEntry("errors.deadletterqueue.topic.name", "dlq.jobs"), AlterConfigOp.OpType.SET);
@@ -90,8 +91,9 @@ final class BrokerDefaultsIT {
                             .all())
                     .join();
             await().atMost(Duration.ofSeconds(30))
-                    .untilAsserted(() -> assertThat(brokers.groups(any -> true).join())
-                            .containsEntry(GroupFeature.DEAD_LETTER_QUEUE, Set.of("workers")));
+                    .untilAsserted(
+                            () -> assertThat(brokers.groups(any -> true).join().byFeature())
+                                    .containsEntry(GroupFeature.DEAD_LETTER_QUEUE, Set.of("workers")));
         }
     }
 
@@ -104,7 +106,7 @@ final class BrokerDefaultsIT {
                         "kafka-" + version, KafkaCluster.builder().version(version));
                 Admin admin = cluster.admin()) {
             ClusterBrokers brokers = new AdminBrokers(() -> CompletableFuture.completedFuture(admin));
-            assertThat(brokers.groups(any -> true).join()).isEmpty();
+            assertThat(brokers.groups(any -> true).join().byFeature()).isEmpty();
             return new Read(brokers.configs().join(), brokers.features().join());
         }
     }

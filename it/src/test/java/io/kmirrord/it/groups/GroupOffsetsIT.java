@@ -105,7 +105,7 @@ class GroupOffsetsIT {
         MirrorFixture old = MirrorFixture.between(CLUSTERS, "from-" + version, source, fixture.site(), OFTEN);
         try (Places places = new Places(source)) {
             placesAreExact(old, places);
-            heldAtTheEndOfTheCopy(old, places);
+            heldBackByAStall(old, places);
             neverBeyondTheCopy(old, places);
         }
         source.close();
@@ -160,12 +160,12 @@ class GroupOffsetsIT {
     }
 
     @Test
-    void aStalledMirrorPartitionHoldsItsGroupsAtItsEnd() {
-        heldAtTheEndOfTheCopy(fixture, there);
+    void aStalledMirrorPartitionHoldsItsGroupsBack() {
+        heldBackByAStall(fixture, there);
     }
 
     /** Stops the daemon that replicates, but not the one that commits, so the end of the mirror partition is known exactly. */
-    private static void heldAtTheEndOfTheCopy(MirrorFixture from, Places source) {
+    private static void heldBackByAStall(MirrorFixture from, Places source) {
         String topic = "held-" + from.mirror();
         TopicPartition partition = first(topic);
         mirrored(from, topic);
@@ -179,8 +179,10 @@ class GroupOffsetsIT {
         try {
             Records.write(from.source(), topic, 1, RECORDS);
             source.commit(topic, partition, 3 * RECORDS);
+            // A first offset does not wait, and is limited to the log.
+            source.commit(topic + "-new", partition, 3 * RECORDS);
             assertThat(Poll.until(SOON, () -> {
-                        long committed = here.offset(topic, partition);
+                        long committed = here.offset(topic + "-new", partition);
                         assertThat(committed).isLessThanOrEqualTo(2 * RECORDS);
                         return committed == 2 * RECORDS;
                     }))
@@ -188,7 +190,8 @@ class GroupOffsetsIT {
                     .isTrue();
             for (int round = 0; round < 3; round++) {
                 sync(from);
-                assertThat(here.of(topic, partition)).isEqualTo(new OffsetAndMetadata(2 * RECORDS));
+                assertThat(here.offset(topic, partition)).isEqualTo(10);
+                assertThat(here.of(topic + "-new", partition)).isEqualTo(new OffsetAndMetadata(2 * RECORDS));
                 assertThat(fixture.destinationOffsets().require(partition).highWatermark())
                         .isEqualTo(2 * RECORDS);
             }

@@ -180,12 +180,14 @@ class GroupStatesIT {
     /** Reported reasons why something is skipped. */
     enum Reason {
         GROUP_ACTIVE,
+        GROUP_ON_BOTH,
         OTHER_KIND,
         NOT_MIRRORING;
 
         String line(GroupCell cell) {
             return switch (this) {
                 case GROUP_ACTIVE -> active(cell.group());
+                case GROUP_ON_BOTH -> "group " + cell.group() + " runs on both clusters";
                 case OTHER_KIND ->
                     "group " + cell.group()
                             + " is a group of another type on the destination; rename one of the two groups (OTHER_KIND)";
@@ -206,7 +208,7 @@ class GroupStatesIT {
                     # topic   | group           | place | told
                     MIRRORING | ABSENT          | 200   |
                     MIRRORING | SYNCED          | 200   |
-                    MIRRORING | BY_HAND         | 200   |
+                    MIRRORING | BY_HAND         | 50    | GROUP_ON_BOTH
                     MIRRORING | CLASSIC_MEMBER  | 60    | GROUP_ACTIVE
                     MIRRORING | CONSUMER_MEMBER | 60    | GROUP_ACTIVE
                     MIRRORING | SHARE           | 70    | OTHER_KIND

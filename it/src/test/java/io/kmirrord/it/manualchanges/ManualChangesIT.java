@@ -265,14 +265,20 @@ class ManualChangesIT {
         here.commit("back", partition, 100);
         here.commit("ahead", partition, 900);
         admin.deleteConsumerGroups(List.of("dropped")).all().get();
-        assertThat(Poll.until(
-                        SOON, () -> here.offset("back", partition) == 500 && here.offset("dropped", partition) == 500))
-                .as(() -> here.all("back") + " " + here.all("dropped"))
+        assertThat(Poll.until(SOON, () -> here.offset("dropped", partition) == 500))
                 .isTrue();
         awaitReported("group ahead");
-        assertThat(here.offset("ahead", partition)).isEqualTo(900);
+        awaitReported("group back runs on both clusters");
+        assertThat(here.offset("back", partition)).isEqualTo(100);
+
         there.commit("ahead", partition, 950);
-        assertThat(Poll.until(SOON, () -> here.offset("ahead", partition) == 950))
+        awaitReported("group ahead runs on both clusters");
+        assertThat(here.offset("ahead", partition)).isEqualTo(900);
+
+        admin.deleteConsumerGroups(List.of("back", "ahead")).all().get();
+        assertThat(Poll.until(
+                        SOON, () -> here.offset("back", partition) == 500 && here.offset("ahead", partition) == 950))
+                .as(() -> here.all("back") + " " + here.all("ahead"))
                 .isTrue();
     }
 

@@ -121,7 +121,7 @@ final class HiddenGroupsIT {
             await().atMost(PATIENCE).pollInSameThread().untilAsserted(() -> {
                 readable.poll(Duration.ofMillis(100));
                 hidden.poll(Duration.ofMillis(100));
-                assertThat(brokers.groups(_ -> true).get())
+                assertThat(brokers.groups(_ -> true).get().byFeature())
                         .containsEntry(GroupFeature.SHARE, Set.of("queue", "hidden-queue"))
                         .containsEntry(GroupFeature.DEAD_LETTER_QUEUE, Set.of("queue"));
             });

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -25,6 +27,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListGroupsResult;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
@@ -83,20 +86,31 @@ public record AdminBrokers(Supplier<CompletableFuture<Admin>> admin) implements 
     }
 
     @Override
-    public CompletableFuture<Map<GroupFeature, Set<String>>> groups(Predicate<String> selected) {
-        return admin.get()
-                .thenCompose(client -> Answers.future(client.listGroups().all()).thenCompose(listed -> {
-                    Map<GroupFeature, Set<String>> groups = new EnumMap<>(GroupFeature.class);
-                    Set<String> share = ids(listed, GroupType.SHARE, selected);
-                    groups.put(GroupFeature.CONSUMER, ids(listed, GroupType.CONSUMER, selected));
-                    groups.put(GroupFeature.STREAMS, ids(listed, GroupType.STREAMS, selected));
-                    groups.put(GroupFeature.SHARE, share);
-                    return withDeadLetterQueue(client, share).thenApply(found -> {
-                        groups.put(GroupFeature.DEAD_LETTER_QUEUE, found);
-                        groups.values().removeIf(Set::isEmpty);
-                        return groups;
+    public CompletableFuture<Groups> groups(Predicate<String> selected) {
+        Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+        return admin.get().thenCompose(client -> {
+            ListGroupsResult listing = client.listGroups();
+            return Answers.future(listing.errors())
+                    .thenAccept(failures::addAll)
+                    .thenCompose(_ -> Answers.future(listing.valid()))
+                    .thenCompose(listed -> {
+                        Map<GroupFeature, Set<String>> groups = new EnumMap<>(GroupFeature.class);
+                        Set<String> share = ids(listed, GroupType.SHARE, selected);
+                        groups.put(GroupFeature.CONSUMER, ids(listed, GroupType.CONSUMER, selected));
+                        groups.put(GroupFeature.STREAMS, ids(listed, GroupType.STREAMS, selected));
+                        groups.put(GroupFeature.SHARE, share);
+                        return withDeadLetterQueue(client, share, failures).thenApply(found -> {
+                            groups.put(GroupFeature.DEAD_LETTER_QUEUE, found);
+                            groups.values().removeIf(Set::isEmpty);
+                            return new Groups(
+                                    groups,
+                                    failures.stream()
+                                            .map(Throwable::toString)
+                                            .distinct()
+                                            .toList());
+                        });
                     });
-                }));
+        });
     }
 
     private static Set<String> ids(Collection<GroupListing> groups, GroupType type, Predicate<String> selected) {
@@ -107,7 +121,8 @@ public record AdminBrokers(Supplier<CompletableFuture<Admin>> admin) implements 
                 .collect(Collectors.toSet());
     }
 
-    private static CompletableFuture<Set<String>> withDeadLetterQueue(Admin client, Set<String> groups) {
+    private static CompletableFuture<Set<String>> withDeadLetterQueue(
+            Admin client, Set<String> groups, Queue<Throwable> failures) {
         Set<String> found = ConcurrentHashMap.newKeySet();
         List<CompletableFuture<?>> responses = new ArrayList<>();
         client.describeConfigs(groups.stream()
@@ -120,9 +135,12 @@ public record AdminBrokers(Supplier<CompletableFuture<Admin>> admin) implements 
                                 .filter(topic -> !topic.isBlank())
                                 .ifPresent(_ -> found.add(group.name())))
                         // Without this permission the group's configs are not synced, which the group sync reports.
-                        .exceptionallyCompose(problem -> problem.getCause() instanceof AuthorizationException
-                                ? CompletableFuture.completedFuture(null)
-                                : CompletableFuture.failedFuture(problem))));
+                        .exceptionally(problem -> {
+                            if (!(problem.getCause() instanceof AuthorizationException)) {
+                                failures.add(problem);
+                            }
+                            return null;
+                        })));
         return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
                 .thenApply(_ -> found);
     }

@@ -4,13 +4,14 @@ package io.kmirrord.statetopic.kafka;
 import io.kmirrord.statemachine.brokers.BrokerConfig;
 import io.kmirrord.statemachine.brokers.FeatureLevel;
 import io.kmirrord.statemachine.brokers.GroupFeature;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * Reads the input of a {@code BrokerComparison} from a cluster. Thread-safe; does not block. Each request fails as a whole, with Kafka's own
+ * Reads the input of a {@code BrokerComparison} from a cluster. Thread-safe; does not block. A request for configs or features fails as a whole, with Kafka's own
  * error.
  */
 public interface ClusterBrokers {
@@ -24,5 +25,8 @@ public interface ClusterBrokers {
      * Requests the ids of the selected groups that use each feature; a feature without any is omitted. Needs DESCRIBE on the groups.
      * Dead-letter queues are found only with DESCRIBE_CONFIGS on the share groups.
      */
-    CompletableFuture<Map<GroupFeature, Set<String>>> groups(Predicate<String> selected);
+    CompletableFuture<Groups> groups(Predicate<String> selected);
+
+    /** The groups that were listed, and why others may be missing, such as those of a broker that did not respond. */
+    record Groups(Map<GroupFeature, Set<String>> byFeature, List<String> problems) {}
 }

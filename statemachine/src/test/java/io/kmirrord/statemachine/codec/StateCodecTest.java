@@ -452,16 +452,9 @@ final class StateCodecTest {
         String key = "{\"type\":\"GroupSync\",\"v\":1,\"mirror\":\"west\",\"topic\":\"orders\",\"generation\":17}";
         String older = "{\"type\":\"GroupSync\",\"v\":1,\"partitions\":[0,1],"
                 + "\"cutsFollowed\":[\"orders-0/17-12-7\"],\"atMs\":2600}";
+        List<String> cuts = List.of("orders-0/17-12-7");
         RecordValue.GroupSync read = new RecordValue.GroupSync(
-                3,
-                List.of(0, 1),
-                List.of("orders-0/17-12-7"),
-                List.of(),
-                List.of(),
-                List.of(),
-                2_600,
-                List.of(),
-                Map.of());
+                3, List.of(0, 1), cuts, List.of(), List.of(), List.of(), 2_600, List.of(), Map.of());
         assertThat(codec.decode(bytes(key), bytes(older)))
                 .isEqualTo(new Known(new StateRecord(new RecordKey.GroupSync("west", "orders", 17), read)));
     }

@@ -75,7 +75,11 @@ final class GroupPositions {
             }
             long position = Math.min(
                     Math.max(offset.offset(), logStart(offset.partition())), survivors.end(offset.partition()));
-            offsets.add(new Offset(offset.group(), offset.partition(), position, offset.metadata()));
+            offsets.add(new Offset(
+                    offset.group(),
+                    offset.partition(),
+                    position,
+                    position == offset.offset() ? offset.metadata() : ""));
         }
         return offsets;
     }

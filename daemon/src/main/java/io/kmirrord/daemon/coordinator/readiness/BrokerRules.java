@@ -4,6 +4,7 @@ package io.kmirrord.daemon.coordinator.readiness;
 import io.kmirrord.daemon.sync.groups.GroupOffsets;
 import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
+import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
 import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.brokers.BrokerComparison;
 import io.kmirrord.statemachine.brokers.BrokerConfig;
@@ -11,6 +12,7 @@ import io.kmirrord.statemachine.brokers.BrokerDifference;
 import io.kmirrord.statemachine.brokers.FeatureLevel;
 import io.kmirrord.statemachine.brokers.GroupFeature;
 import io.kmirrord.statemachine.settings.Precaution;
+import io.kmirrord.statetopic.kafka.ClusterBrokers;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -64,13 +66,17 @@ record BrokerRules(Reads reads) {
             return withoutGroups;
         }
         GroupScope scope = new GroupScope(reads.facts.settings().groups());
-        Map<GroupFeature, Set<String>> groups =
+        ClusterBrokers.Groups groups =
                 reads.source(Reads.Permission.GROUPS, admin -> admin.brokers().groups(scope::means));
-        return compare.apply(groups.entrySet().stream()
+        BrokerComparison comparison = compare.apply(groups.byFeature().entrySet().stream()
                 .filter(feature -> !withoutGroups.equals(compare.apply(Set.of(feature.getKey()))))
                 .filter(feature -> readsTheMirror(feature.getKey(), feature.getValue()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet()));
+        if (comparison.differences().isEmpty() && !groups.problems().isEmpty()) {
+            throw reads.failed(Place.SOURCE, groups.problems().toString());
+        }
+        return comparison;
     }
 
     private boolean readsTheMirror(GroupFeature feature, Set<String> groups) {

@@ -76,6 +76,9 @@ record DiffReads(
     /** The group sync counts as running for this many intervals after its last round, because a round can be slow. */
     private static final int ROUNDS = 3;
 
+    /** Offsets also wait for the replication lag. With this allowance, the sync counts as running until it is SYNC_STALE. */
+    private static final long LAG_MS = 30_000;
+
     /** Compares the subjects concurrently, and returns the parts in the same order. */
     List<Part> compare(List<Subject> subjects) {
         return Calls.all(subjects.stream()
@@ -244,7 +247,7 @@ record DiffReads(
             }
         });
         long intervalMs = settings.groups().intervalMs();
-        boolean syncing = roundMs >= calls.nowMs() - ROUNDS * intervalMs;
+        boolean syncing = roundMs >= calls.nowMs() - ROUNDS * intervalMs - LAG_MS;
         // Read sequentially, so that the destination's offsets are no older than the source's.
         Reading<GroupReading> theirs = there(source -> GroupReading.of(source.groups(), scope));
         Reading<GroupReading> ours =

@@ -10,14 +10,15 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.PartitionMaps;
 import io.kmirrord.daemon.sync.PresentStates;
-import io.kmirrord.daemon.sync.Rounds;
 import io.kmirrord.daemon.sync.diff.GroupReading;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupList;
 import io.kmirrord.daemon.sync.groups.GroupOffsets;
 import io.kmirrord.daemon.sync.groups.GroupScope;
+import io.kmirrord.daemon.sync.groups.GroupSync;
 import io.kmirrord.daemon.sync.groups.GroupType;
+import io.kmirrord.daemon.sync.groups.LocalGroups;
 import io.kmirrord.daemon.sync.groups.OffsetsLeft;
 import io.kmirrord.statemachine.StopOffsets;
 import io.kmirrord.statemachine.assessment.SyncReason;
@@ -59,10 +60,15 @@ final class GroupsLeft {
     private final Set<String> notes = new TreeSet<>();
     private Map<TopicPartition, StopOffsets> stops = Map.of();
 
+    /** The last sync has held offsets back, because a topic of the move lags. */
+    private boolean lagging;
+
     /** The phase of the move, which determines how a group with different offsets is treated. */
     enum Rule {
         /** Before the stop of a promotion: the source's consumers must have stopped committing. */
         PROMOTING,
+        /** The same, but a group may run on both clusters. */
+        PROMOTING_CONFIRMED,
         /** After the stop of a promotion: no sync can follow. */
         PROMOTED,
         /** Before the stop of a switchover: consumers keep committing, so the offsets from before the sync must arrive. */
@@ -79,23 +85,43 @@ final class GroupsLeft {
         this.ends = ends;
     }
 
-    /** Runs the syncs if the topics are still mirrored, and compares consumer groups and share groups. */
-    void check(MirrorCalls calls, MirrorFacts facts, List<Rounds> syncs) {
+    /**
+     * Runs the syncs if the topics are still mirrored, and compares consumer groups and share groups.
+     *
+     * @param fenced whether a switchover has closed the source's topics
+     */
+    void check(MirrorCalls calls, MirrorFacts facts, List<GroupSync> syncs, boolean fenced) {
         try {
             GroupScope scope = new GroupScope(
                     MirrorSettings.parse(facts.definition().config()).groups());
             SourceAdmin source = calls.source().admin();
-            if (rule == Rule.PROMOTING) {
-                syncs.forEach(sync -> synced(sync.now()));
+            if (rule == Rule.PROMOTING || rule == Rule.PROMOTING_CONFIRMED) {
+                syncs.forEach(sync -> synced(sync.forMove(ends.keySet(), false)));
             }
             GroupReading consumers = GroupReading.of(source.groups(), scope);
             GroupReading shares = GroupReading.of(source.shareGroups(), scope);
             if (isSwitching()) {
-                syncs.forEach(sync -> synced(sync.now()));
+                for (GroupSync sync : syncs) {
+                    List<Skipped> skipped = sync.forMove(ends.keySet(), fenced);
+                    synced(skipped);
+                    // Before the fence, the mirror only has to keep up, and the offsets follow at its lag.
+                    lagging |= !fenced
+                            && skipped.stream()
+                                    .anyMatch(one -> SyncReason.AWAITS_RECORDS.is(one.reason()) && isMoved(one.name()));
+                }
             }
             stops = calls.state().readOwn(view -> PresentStates.stopOffsets(view, calls.mirror()));
-            compare(consumers, source.groups(), calls.parts().groups(), scope);
-            compare(shares, source.shareGroups(), calls.parts().shares(), scope);
+            compare(
+                    withoutLocal(
+                            calls, GroupType.CONSUMER, consumers, calls.parts().groups(), scope),
+                    source.groups(),
+                    calls.parts().groups(),
+                    scope);
+            compare(
+                    withoutLocal(calls, GroupType.SHARE, shares, calls.parts().shares(), scope),
+                    source.shareGroups(),
+                    calls.parts().shares(),
+                    scope);
             for (OffsetsLeft offsets : List.of(
                     new OffsetsLeft(
                             GroupType.CONSUMER,
@@ -149,7 +175,7 @@ final class GroupsLeft {
                 obstacles.add(Obstacle.passing(one, text));
             } else if (ONLY_REPORTED.contains(one.reason())) {
                 notes.add(text);
-            } else if (one.kind().equals("group")) {
+            } else if (one.kind().equals("group") && !SyncReason.GROUP_ON_BOTH.is(one.reason())) {
                 reasons.put(one.name(), one.text());
             }
         }
@@ -166,6 +192,58 @@ final class GroupsLeft {
             notes.add(text + ", which are kept" + remedy);
         } else {
             behind(Cause.GROUP_OFFSETS_DELETED, text + (reason == null ? "" : ": " + reason) + remedy);
+        }
+    }
+
+    private boolean isMoved(String topic) {
+        return ends.keySet().stream().anyMatch(partition -> partition.topic().equals(topic));
+    }
+
+    /** Names the groups that run on both clusters, and returns the source's offsets without theirs, which no sync will follow. */
+    private GroupReading withoutLocal(
+            MirrorCalls calls, GroupType type, GroupReading theirs, ClusterGroups destination, GroupScope scope) {
+        Map<String, Set<String>> local =
+                calls.state().readOwn(view -> LocalGroups.recorded(view, calls.mirror(), type));
+        local.keySet().retainAll(theirs.offsets().offsets().keySet());
+        if (local.isEmpty()) {
+            return theirs;
+        }
+        GroupReading ours = new GroupReading(
+                await(() -> destination.list(scope)), await(() -> destination.offsets(local.keySet())));
+        Map<String, Map<TopicPartition, CommittedOffset>> others =
+                new HashMap<>(theirs.offsets().offsets());
+        local.forEach((group, topics) -> {
+            Map<TopicPartition, CommittedOffset> source = new HashMap<>(others.getOrDefault(group, Map.of()));
+            boolean active = ours.list().groups().get(group) == GroupList.Kind.ACTIVE;
+            topics.removeIf(topic -> !isMoved(topic)
+                    || !LocalGroups.runsOnBoth(
+                            topic,
+                            theirs.list().groups().get(group) == GroupList.Kind.ACTIVE,
+                            source,
+                            active,
+                            ours.offsets().offsets().getOrDefault(group, Map.of())));
+            if (!topics.isEmpty() && !ours.offsets().failed().containsKey(group)) {
+                onBoth(group, active, topics, type);
+                source.keySet().removeIf(partition -> topics.contains(partition.topic()));
+                others.put(group, source);
+            }
+        });
+        return new GroupReading(
+                theirs.list(),
+                new GroupOffsets(
+                        others, theirs.offsets().failed(), theirs.offsets().denied()));
+    }
+
+    private void onBoth(String group, boolean active, Set<String> topics, GroupType type) {
+        String text = "group " + group + (active ? " has active members on the destination and" : "")
+                + " runs on both clusters, so its offsets in " + String.join(", ", topics) + " are not synced";
+        if (rule == Rule.PROMOTING || rule == Rule.SWITCHING) {
+            obstacles.add(Obstacle.lasting(
+                    Cause.GROUP_ON_BOTH,
+                    text + " (to keep its offsets on the destination, pass --confirm-consumers; "
+                            + LocalGroups.remedy(type, group, topics) + ")"));
+        } else if (rule != Rule.SWITCHED) {
+            notes.add(text + "; consumers that move continue from the destination's offsets");
         }
     }
 
@@ -294,6 +372,9 @@ final class GroupsLeft {
             CommittedOffset ours = destination.get(partition);
             String text = "group " + group + " has offset " + theirs + " in " + partition + " on the source and "
                     + (ours == null ? "none" : ours.offset()) + " on the destination";
+            if (lagging && ours != null && !reasons.containsKey(group) && isBehind(partition, theirs, ours)) {
+                continue;
+            }
             if (ours == null || isBehind(partition, theirs, ours)) {
                 behind(
                         reasons.containsKey(group) ? Cause.GROUP_NOT_SYNCED : Cause.GROUP_BEHIND,

@@ -44,6 +44,7 @@ record Obstacle(Kind kind, String cause, String text) {
         GROUP_UNREAD_ON_DESTINATION,
         GROUP_ACTIVE,
         GROUP_AHEAD,
+        GROUP_ON_BOTH,
         GROUP_BEHIND,
         GROUP_NOT_SYNCED,
         GROUP_OFFSETS_DELETED

@@ -9,6 +9,7 @@ import io.kmirrord.daemon.coordinator.watch.LostBeginnings;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.Rounds;
+import io.kmirrord.daemon.sync.groups.GroupSync;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statemachine.view.Skipped;
@@ -31,7 +32,7 @@ public final class Promotion extends RepeatedCheck.Check {
 
     private final Surveyor surveyor;
     private final MirrorCalls calls;
-    private final List<Rounds> syncs;
+    private final List<GroupSync> syncs;
     private final List<Rounds> settings;
     private final PromotionCheck request;
     private final QuietPeriod quiet;
@@ -41,7 +42,7 @@ public final class Promotion extends RepeatedCheck.Check {
      * @param syncs the syncs of group offsets
      * @param settings the syncs of configs and ACLs
      */
-    public Promotion(Surveyor surveyor, List<Rounds> syncs, List<Rounds> settings, PromotionCheck request) {
+    public Promotion(Surveyor surveyor, List<GroupSync> syncs, List<Rounds> settings, PromotionCheck request) {
         this.settings = settings;
         this.surveyor = surveyor;
         this.calls = surveyor.calls();
@@ -74,14 +75,20 @@ public final class Promotion extends RepeatedCheck.Check {
             settings.forEach(Rounds::next);
             compareHistory(ends.keySet(), found, notes);
         }
-        GroupsLeft groups =
-                new GroupsLeft(ends, request.afterStop() ? GroupsLeft.Rule.PROMOTED : GroupsLeft.Rule.PROMOTING);
+        GroupsLeft groups = new GroupsLeft(ends, rule());
         if (found.isEmpty() || (request.afterStop() && Obstacle.anyLasts(found))) {
-            groups.check(calls, surveyed.facts(), syncs);
+            groups.check(calls, surveyed.facts(), syncs, false);
             found.addAll(groups.obstacles());
         }
         notes.addAll(groups.notes());
         return new RepeatedCheck.Compared(found, records.done(ends.keySet(), notes));
+    }
+
+    private GroupsLeft.Rule rule() {
+        if (request.afterStop()) {
+            return GroupsLeft.Rule.PROMOTED;
+        }
+        return request.confirmConsumers() ? GroupsLeft.Rule.PROMOTING_CONFIRMED : GroupsLeft.Rule.PROMOTING;
     }
 
     /** Older records that only the source has are left behind too, which needs an operator's choice. */

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.coordinator.requests;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.watch.LostBeginnings;
 import io.kmirrord.daemon.sync.Rounds;
+import io.kmirrord.daemon.sync.groups.GroupSync;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
@@ -25,7 +26,7 @@ public final class Switchover extends RepeatedCheck.Check {
     private static final long LISTING_MS = 5_000;
 
     private final Surveyor surveyor;
-    private final List<Rounds> offsets;
+    private final List<GroupSync> offsets;
     private final List<Rounds> settings;
     private final SwitchoverCheck request;
 
@@ -36,7 +37,7 @@ public final class Switchover extends RepeatedCheck.Check {
      * @param offsets the syncs of group offsets
      * @param settings the syncs of configs and ACLs
      */
-    public Switchover(Surveyor surveyor, List<Rounds> offsets, List<Rounds> settings, SwitchoverCheck request) {
+    public Switchover(Surveyor surveyor, List<GroupSync> offsets, List<Rounds> settings, SwitchoverCheck request) {
         this.surveyor = surveyor;
         this.offsets = offsets;
         this.settings = settings;
@@ -74,7 +75,7 @@ public final class Switchover extends RepeatedCheck.Check {
         }
         if (found.isEmpty()) {
             GroupsLeft groups = new GroupsLeft(ends, rule());
-            groups.check(calls, surveyed.facts(), offsets);
+            groups.check(calls, surveyed.facts(), offsets, request.fenced());
             found.addAll(groups.obstacles());
             notes.addAll(groups.notes());
         }

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.coordinator.requests;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.source.AdminTransactions;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Resource;
@@ -53,32 +54,45 @@ final class TransactionalIds {
     static String describe(Supplier<SourceAdmin> source, Collection<TopicPartition> partitions, Duration limit) {
         long endNs = System.nanoTime() + limit.toNanos();
         try {
-            return new TransactionalIds(source.get(), endNs).list(List.copyOf(partitions));
+            return new TransactionalIds(source.get(), endNs).list(List.copyOf(partitions), limit);
         } catch (NoAnswerException e) {
-            return unknown(
-                    e.reason() instanceof TimeoutException
-                            ? "not listed within " + limit.toMillis() + " ms"
-                            : Printable.shortLine(Problems.text(e.reason())));
+            return unknown(reason(e.reason(), limit));
         }
+    }
+
+    private static String reason(Throwable problem, Duration limit) {
+        return problem instanceof TimeoutException
+                ? "not listed within " + limit.toMillis() + " ms"
+                : Printable.shortLine(Problems.text(problem));
     }
 
     private static String unknown(String why) {
         return "unknown (" + why + "); " + LIST_ALL;
     }
 
-    private String list(List<TopicPartition> partitions) {
+    private String list(List<TopicPartition> partitions, Duration limit) {
+        List<Throwable> failures = new ArrayList<>();
         Set<Long> producers = new HashSet<>();
         for (int from = 0; from < partitions.size(); from += PARTITIONS_PER_REQUEST) {
             Set<TopicPartition> some =
                     new HashSet<>(partitions.subList(from, Math.min(partitions.size(), from + PARTITIONS_PER_REQUEST)));
-            producers.addAll(request(left -> source.transactionalProducers(some, left)));
+            AdminTransactions.Producers found = request(left -> source.transactionalProducers(some, left));
+            producers.addAll(found.ids());
+            failures.addAll(found.failures());
             if (producers.size() > MAX_PRODUCERS) {
                 return unknown("more than " + Plural.of(MAX_PRODUCERS, "transactional producer"));
             }
         }
-        return producers.isEmpty()
-                ? "none among the recent producers of these topics"
-                : text(producers, request(left -> source.transactionalIds(producers, left)));
+        if (producers.isEmpty()) {
+            return failures.isEmpty()
+                    ? "none among the recent producers of these topics"
+                    : unknown(reason(failures.getFirst(), limit));
+        }
+        String known = text(producers, request(left -> source.transactionalIds(producers, left)));
+        return failures.isEmpty()
+                ? known
+                : known + "; those of " + Plural.of(failures.size(), "partition") + " are "
+                        + unknown(reason(failures.getFirst(), limit));
     }
 
     private <T> T request(Function<Duration, CompletableFuture<T>> call) {
@@ -101,7 +115,7 @@ final class TransactionalIds {
                 .count();
         if (unnamed > 0) {
             parts.add("unknown for " + Plural.of(unnamed, "producer id")
-                    + " (no longer in use, or hidden from the mirror; to see hidden ids, "
+                    + " (no longer in use, on a broker that did not respond, or hidden from the mirror; to see hidden ids, "
                     + source.grantee()
                             .complete(
                                     Role.MIRROR,

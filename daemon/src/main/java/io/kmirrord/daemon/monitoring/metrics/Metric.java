@@ -74,7 +74,7 @@ public enum Metric {
     GROUP_SYNC_AGE(
             Kind.GAUGE,
             "kmirrord_group_sync_age_seconds",
-            "Time since group offsets were last compared with the source; before the first comparison, since this daemon became the coordinator",
+            "Time since the synced group offsets were read on the source, including their wait for replication; before the first sync, since this daemon became the coordinator",
             "mirror"),
     MIRROR_LAG_SUM_RECORDS(
             Kind.GAUGE,

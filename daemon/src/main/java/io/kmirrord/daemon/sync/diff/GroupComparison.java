@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param here the same for the destination
  * @param kinds of the groups on the destination
  * @param reported groups that the last round of the sync skipped, by group, and by group and partition
- * @param syncing whether the last round ran within a few intervals
+ * @param syncing whether the offsets that the sync committed last were read within a few intervals
  * @param intervalMs between two rounds
  */
 public record GroupComparison(
@@ -105,7 +105,8 @@ public record GroupComparison(
         } else if (known != null) {
             words.add(known);
         } else if (!syncing) {
-            words.add("no group offset sync has completed recently: check the log of the mirror's coordinator");
+            words.add(
+                    "no group offset sync has completed recently: it waits for replication lag or fails, as `mirrorctl describe` shows");
         } else if (behind < 0) {
             words.add("the sync does not rewind it unless the offset is rewound on the source");
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
+import static io.kmirrord.daemon.sync.groups.Responses.gather;
 import static org.apache.kafka.common.GroupType.CLASSIC;
 
 import io.kmirrord.daemon.sync.configs.AdminConfigs;
@@ -21,8 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -230,10 +229,18 @@ public final class AdminGroups implements ClusterGroups {
         if (groups.isEmpty()) {
             return CompletableFuture.completedFuture(new GroupOffsets(Map.of(), Map.of()));
         }
-        return type == GroupType.SHARE
-                ? starts(groups)
-                : admin.get()
-                        .thenCompose(made -> committed(made, groups, together, new ListConsumerGroupOffsetsOptions()));
+        ListConsumerGroupOffsetsOptions options = new ListConsumerGroupOffsetsOptions()
+                .timeoutMs(evidence.isDegraded() && evidence.isDenied() && together ? 2 * RANGES_TIMEOUT_MS : null);
+        return admin.get()
+                .thenCompose(made -> evidence.withoutCoordinator(new Listing(made), groups)
+                        .thenCompose(lost -> {
+                            Set<String> others = new HashSet<>(groups);
+                            others.removeAll(lost);
+                            return (type == GroupType.SHARE
+                                            ? starts(others)
+                                            : committed(made, others, together, options))
+                                    .thenApply(read -> read.withFailed(lost, ListingEvidence.NO_COORDINATOR));
+                        }));
     }
 
     private CompletableFuture<GroupOffsets> committed(
@@ -459,28 +466,5 @@ public final class AdminGroups implements ClusterGroups {
                 ? "no response within " + RANGES_TIMEOUT_MS / 1_000 + " s"
                 : Problems.text(problem);
         return reported + "; check that the partition has a reachable leader";
-    }
-
-    /** Completes when all responses have arrived; the callbacks are called one at a time. */
-    private static <K, T> CompletableFuture<Void> gather(
-            Set<K> keys,
-            Function<K, CompletableFuture<T>> ask,
-            BiConsumer<K, T> taker,
-            BiConsumer<K, Throwable> failure) {
-        Object lock = new Object();
-        List<CompletableFuture<?>> all = new ArrayList<>();
-        for (K key : keys) {
-            all.add(ask.apply(key).handle((answer, problem) -> {
-                synchronized (lock) {
-                    if (problem == null) {
-                        taker.accept(key, answer);
-                    } else {
-                        failure.accept(key, Problems.unwrap(problem));
-                    }
-                }
-                return null;
-            }));
-        }
-        return CompletableFuture.allOf(all.toArray(new CompletableFuture<?>[0]));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
+import java.util.Optional;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 
 /**
@@ -12,5 +13,18 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 public record CommittedOffset(long offset, int leaderEpoch, String metadata) {
     static CommittedOffset of(OffsetAndMetadata offset) {
         return new CommittedOffset(offset.offset(), offset.leaderEpoch().orElse(-1), offset.metadata());
+    }
+
+    OffsetAndMetadata toCommit() {
+        return new OffsetAndMetadata(offset, Optional.of(leaderEpoch).filter(epoch -> epoch >= 0), metadata);
+    }
+
+    /** Returns this commit moved to an offset. The epoch and metadata apply to no other. */
+    CommittedOffset at(long other) {
+        return other == offset ? this : new CommittedOffset(other, -1, "");
+    }
+
+    CommittedOffset withoutMetadata() {
+        return new CommittedOffset(offset, leaderEpoch, "");
     }
 }

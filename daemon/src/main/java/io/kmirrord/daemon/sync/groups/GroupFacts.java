@@ -8,14 +8,17 @@ import io.kmirrord.daemon.sync.RemovalDelay;
 import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Pair;
 import io.kmirrord.statemachine.Cuts;
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.DiscardedStop;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
 import io.kmirrord.statemachine.settings.GroupSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.CutOwed;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.ArrayList;
@@ -27,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +46,9 @@ import org.jspecify.annotations.Nullable;
  * @param synced the records of topics in their current generation
  * @param outdated keys of earlier generations, which are no longer needed
  * @param reports about groups that are not synced, one from each daemon that ever coordinated the mirror
+ * @param topics their desired states
+ * @param partitions their recorded states in the topic's current generation
+ * @param switching topics that an unfinished switchover has closed on the source
  */
 record GroupFacts(
         @Nullable GroupSettings settings,
@@ -53,10 +60,27 @@ record GroupFacts(
         Map<String, RecordValue.GroupSync> synced,
         List<RecordKey> outdated,
         Map<RecordKey.SyncReport, RecordValue.SyncReport> reports,
-        RemovalDelay delay) {
+        RemovalDelay delay,
+        GroupType type,
+        Map<String, DesiredTopic> topics,
+        Map<TopicPartition, Recorded> partitions,
+        Set<String> switching) {
 
     static final GroupFacts NONE = new GroupFacts(
-            null, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), List.of(), Map.of(), RemovalDelay.KEEP);
+            null,
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            List.of(),
+            Map.of(),
+            RemovalDelay.KEEP,
+            GroupType.CONSUMER,
+            Map.of(),
+            Map.of(),
+            Set.of());
 
     GroupFacts {
         generations = Map.copyOf(generations);
@@ -67,6 +91,9 @@ record GroupFacts(
         synced = Map.copyOf(synced);
         outdated = List.copyOf(outdated);
         reports = Map.copyOf(reports);
+        topics = Map.copyOf(topics);
+        partitions = PartitionMaps.copyOf(partitions);
+        switching = Set.copyOf(switching);
     }
 
     /** Returns whether any of its groups is to be synced. */
@@ -75,13 +102,72 @@ record GroupFacts(
     }
 
     /** Returns these facts without the states of some topics, whose names now belong to other topics. */
-    GroupFacts without(Set<String> topics) {
-        if (topics.isEmpty()) {
+    GroupFacts without(Set<String> replaced) {
+        if (replaced.isEmpty()) {
             return this;
         }
         Map<TopicPartition, StateName> left = new HashMap<>(states);
-        left.keySet().removeIf(partition -> topics.contains(partition.topic()));
-        return new GroupFacts(settings, generations, left, chosenStarts, cuts, owed, synced, outdated, reports, delay);
+        left.keySet().removeIf(partition -> replaced.contains(partition.topic()));
+        return new GroupFacts(
+                settings,
+                generations,
+                left,
+                chosenStarts,
+                cuts,
+                owed,
+                synced,
+                outdated,
+                reports,
+                delay,
+                type,
+                topics,
+                partitions,
+                switching);
+    }
+
+    /**
+     * Returns the partitions that are expected to receive the source's records. The desired state decides, because the partitions of a
+     * stop or a resume change their states one after the other.
+     */
+    Set<TopicPartition> replicating() {
+        Set<TopicPartition> replicating = new HashSet<>();
+        states.forEach((partition, state) -> {
+            DesiredTopic topic = topics.get(partition.topic());
+            if (topic != null
+                    && topic.state() == Desired.MIRRORING
+                    && (state == StateName.MIRRORING
+                            || (begun(partition) && state != StateName.FAILED && !isStopped(partition)))) {
+                replicating.add(partition);
+            }
+        });
+        return replicating;
+    }
+
+    boolean isStopped(TopicPartition partition) {
+        StateName state = states.get(partition);
+        return state == StateName.STOPPING || state == StateName.STOPPED;
+    }
+
+    /** Returns how far a partition with this high watermark is replicated, including the offsets that have no record on the source. */
+    long reached(TopicPartition partition, long highWatermark) {
+        Recorded state = partitions.get(partition);
+        return state == null ? highWatermark : state.memory().gaps().reached(highWatermark);
+    }
+
+    /** Returns when a topic was started or resumed, wall clock. */
+    long startedMs(String topic) {
+        DesiredTopic desired = topics.get(topic);
+        return desired == null ? 0 : desired.atMs();
+    }
+
+    /** Returns whether a topic's logs are known to have been empty and never open before this generation. */
+    boolean isCreated(String topic) {
+        Recorded first = partitions.get(new TopicPartition(topic, 0));
+        return first != null
+                && first.memory().contactMs() < 0
+                && first.memory().lastStop() == null
+                && first.memory().reversedStart() == 0
+                && first.memory().cuts().count() == 0;
     }
 
     /** A truncation that moved the log end offset from {@code end} to {@code to}. A {@link DiscardedStop} has no salvage id. */
@@ -111,6 +197,17 @@ record GroupFacts(
                 && cuts.getOrDefault(pair.partition(), List.of()).stream().allMatch(cut -> offset > cut.end());
     }
 
+    /**
+     * Returns whether a group's state besides its offset can refer to records that an unfollowed truncation removed: a consumer's metadata
+     * can mark later offsets as processed, and so do the acknowledgements of a share group. A commit of the offset alone discards both.
+     */
+    boolean hasStaleState(Pair pair, CommittedOffset offset) {
+        return (type == GroupType.SHARE || !offset.metadata().isEmpty())
+                && (owed.containsKey(pair)
+                        || cuts.getOrDefault(pair.partition(), List.of()).stream()
+                                .anyMatch(cut -> cut.salvageId() != null));
+    }
+
     /** Returns the group sync record of a topic. */
     RecordValue.GroupSync recorded(String topic) {
         return synced.getOrDefault(topic, RecordValue.GroupSync.NONE);
@@ -132,6 +229,7 @@ record GroupFacts(
         Set<String> named = new HashSet<>();
         owed.keySet().forEach(pair -> named.add(pair.group()));
         synced.values().forEach(sync -> named.addAll(sync.ownPlaces()));
+        synced.values().forEach(sync -> named.addAll(sync.localGroups()));
         return named;
     }
 
@@ -183,7 +281,14 @@ record GroupFacts(
                     synced,
                     outdated,
                     SyncReports.of(view, mirror, type.subject()),
-                    RemovalDelay.of(definition));
+                    RemovalDelay.of(definition),
+                    type,
+                    desiredStates,
+                    recorded,
+                    SyncReports.of(view, mirror, UnfinishedSwitchover.SUBJECT).values().stream()
+                            .flatMap(report -> report.skipped().stream())
+                            .map(Skipped::name)
+                            .collect(Collectors.toSet()));
         });
     }
 

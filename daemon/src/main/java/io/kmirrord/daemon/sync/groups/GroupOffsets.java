@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +27,23 @@ public record GroupOffsets(
     /** Creates a result in which all failures are temporary. */
     public GroupOffsets(Map<String, Map<TopicPartition, CommittedOffset>> offsets, Map<String, String> failed) {
         this(offsets, failed, Set.of());
+    }
+
+    /** Returns this result with temporary failures of further groups. */
+    GroupOffsets withFailed(Set<String> groups, String why) {
+        Map<String, String> all = new HashMap<>(failed);
+        groups.forEach(group -> all.put(group, why));
+        return new GroupOffsets(offsets, all, denied);
+    }
+
+    /** Returns the offsets by topic and group. */
+    Map<String, Map<String, Map<TopicPartition, CommittedOffset>>> byTopic() {
+        Map<String, Map<String, Map<TopicPartition, CommittedOffset>>> byTopic = new HashMap<>();
+        offsets.forEach((group, committed) -> committed.forEach(
+                (partition, offset) -> byTopic.computeIfAbsent(partition.topic(), _ -> new HashMap<>())
+                        .computeIfAbsent(group, _ -> new HashMap<>())
+                        .put(partition, offset)));
+        return byTopic;
     }
 
     /** Groups whose offsets will become readable again without a new permission. */

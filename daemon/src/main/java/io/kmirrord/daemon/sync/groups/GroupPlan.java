@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
+import io.kmirrord.daemon.sync.PartitionMaps;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.List;
 import java.util.Map;
@@ -16,14 +17,18 @@ import org.apache.kafka.common.TopicPartition;
  * @param outcomes of each pair that is decided
  * @param skipped groups that are skipped, and why
  * @param undecided partitions whose log could not be read, so that the round does not count for them
+ * @param asOfMs if offsets are held back, when those that the destination has after the round were read; otherwise -1
+ * @param firstEnds where the first replication ends, of the partitions that are in their first round and have not reached that
  */
 record GroupPlan(
         Map<String, Map<TopicPartition, OffsetAndMetadata>> commits,
         Map<String, Set<TopicPartition>> removals,
         Map<Pair, Outcome> outcomes,
         List<Skipped> skipped,
-        Set<TopicPartition> undecided) {
-    static final GroupPlan NOTHING = new GroupPlan(Map.of(), Map.of(), Map.of(), List.of(), Set.of());
+        Set<TopicPartition> undecided,
+        long asOfMs,
+        Map<TopicPartition, Long> firstEnds) {
+    static final GroupPlan NOTHING = new GroupPlan(Map.of(), Map.of(), Map.of(), List.of(), Set.of(), -1, Map.of());
 
     GroupPlan {
         commits = Map.copyOf(commits);
@@ -31,6 +36,7 @@ record GroupPlan(
         outcomes = Map.copyOf(outcomes);
         skipped = List.copyOf(skipped);
         undecided = Set.copyOf(undecided);
+        firstEnds = PartitionMaps.copyOf(firstEnds);
     }
 
     /** A group in a partition. */

@@ -27,6 +27,8 @@ final class GroupPlanner {
     private final Map<String, Skipped> skipped = new TreeMap<>();
     private final Map<String, Set<String>> notMirroring = new TreeMap<>();
 
+    private boolean heldBack;
+
     /** Returns a group id as it is shown to operators, even if it is empty. */
     static String shown(String group) {
         return group.isEmpty() ? "''" : group;
@@ -63,6 +65,20 @@ final class GroupPlanner {
                 SyncReason.LOCAL_AHEAD.name(),
                 "is ahead of the replicated source offset: it is kept until the source offset passes it or is"
                         + " rewound");
+    }
+
+    /** An offset stays below the source's, because records that may be its output are not replicated yet. */
+    void heldBack() {
+        heldBack = true;
+    }
+
+    void onBoth(String group, Set<String> topics, GroupType type) {
+        skip(
+                "group",
+                shown(group),
+                SyncReason.GROUP_ON_BOTH.name(),
+                "runs on both clusters, so the sync does not advance it; " + LocalGroups.remedy(type, group, topics)
+                        + ". If both are intended, add it to groups.exclude");
     }
 
     void deletedButUsed(String group, String topic) {
@@ -169,12 +185,27 @@ final class GroupPlanner {
         skipped.putIfAbsent(kind + " " + name + " " + reason, new Skipped(kind, name, reason, text));
     }
 
-    GroupPlan plan() {
+    GroupPlan plan(OffsetSnapshots.Released released) {
+        if (heldBack) {
+            released.awaited()
+                    .forEach((topic, until) -> skip(
+                            "topic",
+                            topic,
+                            SyncReason.AWAITS_RECORDS.name(),
+                            "group offsets that were read on the source are not committed until " + until));
+        }
         notMirroring.forEach((topic, states) -> skip(
                 "topic",
                 topic,
                 SyncReason.NOT_MIRRORING.name(),
                 "group offsets are not synced for partitions that are " + String.join(", ", states)));
-        return new GroupPlan(commits, removals, outcomes, List.copyOf(skipped.values()), undecided);
+        return new GroupPlan(
+                commits,
+                removals,
+                outcomes,
+                List.copyOf(skipped.values()),
+                undecided,
+                heldBack ? released.readMs() : -1,
+                released.firstEnds());
     }
 }

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -46,13 +47,15 @@ final class GroupRecords {
     private final GroupRound round;
     private final GroupFacts facts;
     private final GroupPlan plan;
+    private final LocalGroups locals;
     private final Map<String, CommitRefusal> refused;
     private final Map<TopicPartition, List<CutOwed>> owing = new HashMap<>();
     private final Map<String, Set<String>> own = new HashMap<>();
     private final List<Skipped> oversized = new ArrayList<>();
 
     /** @param refused the groups whose commits were rejected */
-    GroupRecords(GroupRound round, GroupPlan plan, Map<String, CommitRefusal> refused) {
+    GroupRecords(GroupRound round, GroupPlan plan, Map<String, CommitRefusal> refused, LocalGroups locals) {
+        this.locals = locals;
         this.round = round;
         this.facts = round.facts();
         this.plan = plan;
@@ -139,14 +142,15 @@ final class GroupRecords {
                         sync.ownPlaces(),
                         groups,
                         nowMs,
-                        List.of(),
-                        Map.of()));
+                        sync.localGroups(),
+                        sync.firstEnds()));
     }
 
     /** Returns the new record, with the revision, origins and time of the previous one. */
     private RecordValue.GroupSync after(String topic, Set<Integer> mirroring, RecordValue.GroupSync before) {
         TreeSet<Integer> begun = new TreeSet<>(before.partitions());
         List<String> followed = new ArrayList<>(before.cutsFollowed());
+        Map<Integer, Long> firstEnds = new HashMap<>(before.firstEnds());
         TreeSet<CutOwed> owed = new TreeSet<>(IN_ORDER);
         before.cutsOwed().stream()
                 .filter(one -> isStillOwed(topic, one))
@@ -161,6 +165,8 @@ final class GroupRecords {
                             || facts.cuts().getOrDefault(partition, List.of()).stream()
                                     .allMatch(cut -> cut.salvageId() != null))) {
                 begun.add(number);
+                Optional.ofNullable(plan.firstEnds().get(partition))
+                        .ifPresent(end -> firstEnds.putIfAbsent(number, end));
             }
         }
         return new RecordValue.GroupSync(
@@ -171,8 +177,8 @@ final class GroupRecords {
                 ownPlaces(topic, before.ownPlaces()),
                 before.groups(),
                 before.atMs(),
-                List.of(),
-                Map.of());
+                locals.entries(topic, before.localGroups()),
+                firstEnds);
     }
 
     /** Returns whether a truncation is still owed. It stays owed if this round did not see the group. */

@@ -7,14 +7,15 @@ import io.kmirrord.daemon.sync.groups.GroupPlan.Outcome;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Pair;
 import io.kmirrord.statemachine.GroupOffset;
 import io.kmirrord.statemachine.StateName;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,26 @@ record GroupRound(
     /** Groups of the source that have an offset in a MIRRORING partition. */
     Set<String> followed() {
         return committed.in(partition -> facts.states().get(partition) == StateName.MIRRORING);
+    }
+
+    /** The groups in scope that have members on the destination. */
+    Set<String> active() {
+        return scope.of(local).stream().filter(this::isActive).collect(Collectors.toSet());
+    }
+
+    /** Returns the source's offsets in replicating partitions that the destination lacks, except for groups with members there. */
+    Map<Pair, CommittedOffset> differing() {
+        Set<TopicPartition> replicating = facts.replicating();
+        Map<Pair, CommittedOffset> differing = new HashMap<>();
+        committed
+                .offsets()
+                .forEach((group, offsets) -> offsets.forEach((partition, offset) -> {
+                    Pair pair = new Pair(group, partition);
+                    if (replicating.contains(partition) && !isActive(group) && !settled(pair)) {
+                        differing.put(pair, offset);
+                    }
+                }));
+        return differing;
     }
 
     /** Followed groups whose configs are synced. A group that is in use on the destination keeps its own. */
@@ -133,7 +154,13 @@ record GroupRound(
      * @param kept the first source offsets that the destination's retention would keep, of {@link #passed}
      * @param memory of the offsets synced before
      */
-    void plan(GroupPlanner planner, LogStarts starts, LogRanges logs, LogStarts kept, GroupMemory memory) {
+    void plan(
+            GroupPlanner planner,
+            LogStarts starts,
+            LogRanges logs,
+            LogStarts kept,
+            GroupMemory memory,
+            Advance advance) {
         failures(planner);
         starts.failed().forEach(planner::logUnread);
         logs.failed().forEach(planner::logUnread);
@@ -150,7 +177,7 @@ record GroupRound(
                 } else if (isLeft(pair, starts)) {
                     planner.outcome(pair, outcome(pair, isActive(group) ? OffsetStatus.UNKNOWN : OffsetStatus.SOURCE));
                 } else if (range != null && !kept.failed().containsKey(partition)) {
-                    decide(planner, pair, reached(pair.partition(), range, kept), memory);
+                    decide(planner, pair, reached(pair.partition(), range, kept), memory, advance);
                 }
             }
         }
@@ -171,7 +198,7 @@ record GroupRound(
         return local.groups().get(group) == GroupList.Kind.ACTIVE;
     }
 
-    private void decide(GroupPlanner planner, Pair pair, LogRange range, GroupMemory memory) {
+    private void decide(GroupPlanner planner, Pair pair, LogRange range, GroupMemory memory, Advance advance) {
         CommittedOffset theirs = committed(pair.group(), pair.partition());
         CommittedOffset ours = present(pair.group(), pair.partition());
         boolean progressed = ours != null && facts.progressed(pair, ours.offset(), range.end());
@@ -188,44 +215,78 @@ record GroupRound(
         if (theirs != null && theirs.offset() > range.end()) {
             planner.aheadOfCopy(pair, theirs.offset() - range.end());
         }
-        if (decision instanceof GroupOffset.Commit commit) {
-            planner.commit(pair, commit(commit, theirs));
-            planner.outcome(pair, outcome(pair, OffsetStatus.COMMITTED));
-        } else if (decision instanceof GroupOffset.Leave leave) {
-            leave(planner, pair, leave.reason());
+        if (decision.equals(new GroupOffset.Leave(GroupOffset.Reason.LOG_MOVED))) {
+            planner.logMoved(pair.partition());
+            return;
         }
+        OffsetStatus status = switch (decision) {
+            case GroupOffset.Commit commit -> commit(planner, pair, commit.offset(), range, advance);
+            case GroupOffset.Leave(GroupOffset.Reason reason)
+            when reason == GroupOffset.Reason.UP_TO_DATE && ours != null ->
+                commit(planner, pair, ours.offset(), range, advance);
+            case GroupOffset.Leave(GroupOffset.Reason reason) -> leave(planner, pair, reason);
+        };
+        boolean discards = ours != null
+                && !progressed
+                && !isActive(pair.group())
+                && status != OffsetStatus.COMMITTED
+                && hasStaleState(pair);
+        if (discards) {
+            planner.commit(pair, Objects.requireNonNull(ours).withoutMetadata().toCommit());
+        }
+        planner.outcome(pair, outcome(pair, discards ? OffsetStatus.COMMITTED : status));
         if (progressed) {
             planner.owesNoCut(pair);
         }
     }
 
-    private void leave(GroupPlanner planner, Pair pair, GroupOffset.Reason reason) {
+    /** Moves a group towards an offset, as far as it may advance. */
+    private OffsetStatus commit(GroupPlanner planner, Pair pair, long offset, LogRange range, Advance advance) {
         CommittedOffset theirs = committed(pair.group(), pair.partition());
         CommittedOffset ours = present(pair.group(), pair.partition());
-        switch (reason) {
+        CommittedOffset wanted = theirs == null ? new CommittedOffset(offset, -1, "") : theirs.at(offset);
+        CommittedOffset floor = null;
+        if (ours != null) {
+            long cut = facts.progressed(pair, ours.offset(), range.end()) ? -1 : facts.cutTo(pair);
+            floor = ours.at(range.within(cut < 0 ? ours.offset() : Math.min(cut, ours.offset())));
+        }
+        // A clamped offset that is already there keeps its epoch.
+        boolean same = ours != null && ours.offset() == offset && !wanted.equals(theirs);
+        CommittedOffset allowed = same ? ours : advance.limit(pair, wanted, floor, range);
+        boolean behind = allowed == null || allowed.offset() < offset;
+        if (behind && !advance.isLocal().test(pair)) {
+            planner.heldBack();
+        }
+        if (allowed != null && !allowed.equals(ours)) {
+            planner.commit(pair, allowed.toCommit());
+            return OffsetStatus.COMMITTED;
+        }
+        return behind ? OffsetStatus.UNKNOWN : OffsetStatus.SOURCE;
+    }
+
+    private OffsetStatus leave(GroupPlanner planner, Pair pair, GroupOffset.Reason reason) {
+        CommittedOffset theirs = committed(pair.group(), pair.partition());
+        CommittedOffset ours = present(pair.group(), pair.partition());
+        return switch (reason) {
             case GROUP_ACTIVE -> {
                 planner.active(pair);
-                planner.outcome(pair, outcome(pair, OffsetStatus.MEMBERS));
+                yield OffsetStatus.MEMBERS;
             }
-            case LOG_MOVED -> planner.logMoved(pair.partition());
             case LOCAL_AHEAD -> {
                 planner.ahead(pair);
                 boolean further = theirs != null && ours != null && theirs.offset() < ours.offset();
-                planner.outcome(pair, outcome(pair, further ? OffsetStatus.AHEAD : OffsetStatus.UNKNOWN));
+                yield further ? OffsetStatus.AHEAD : OffsetStatus.UNKNOWN;
             }
-            case UP_TO_DATE -> {
-                if (theirs != null
-                        && ours != null
-                        && theirs.offset() == ours.offset()
-                        && !theirs.metadata().equals(ours.metadata())) {
-                    planner.commit(pair, commit(new GroupOffset.Commit(theirs.offset(), true), theirs));
-                    planner.outcome(pair, outcome(pair, OffsetStatus.COMMITTED));
-                } else {
-                    planner.outcome(pair, outcome(pair, OffsetStatus.SOURCE));
-                }
-            }
-            case NOT_AT_SOURCE, NOT_MIRRORING, WITHIN_LOG -> planner.outcome(pair, outcome(pair, OffsetStatus.UNKNOWN));
-        }
+            case UP_TO_DATE, LOG_MOVED, NOT_AT_SOURCE, NOT_MIRRORING, WITHIN_LOG -> OffsetStatus.UNKNOWN;
+        };
+    }
+
+    /** A consumer's commit that the source has too refers to the source's records. */
+    private boolean hasStaleState(Pair pair) {
+        CommittedOffset ours = present(pair.group(), pair.partition());
+        return ours != null
+                && facts.hasStaleState(pair, ours)
+                && (facts.type() == GroupType.SHARE || !ours.equals(committed(pair.group(), pair.partition())));
     }
 
     private Outcome outcome(Pair pair, OffsetStatus status) {
@@ -235,7 +296,7 @@ record GroupRound(
         return new Outcome(
                 status,
                 theirs == null ? -1 : theirs.offset(),
-                ours != null && cut >= 0 && cut < ours.offset() ? cut : -1);
+                ours != null && cut >= 0 && (cut < ours.offset() || hasStaleState(pair)) ? cut : -1);
     }
 
     /** Returns whether the source has an offset of a group in a partition, or did not respond for it. */
@@ -270,15 +331,6 @@ record GroupRound(
         source.problems().forEach(why -> planner.unlisted("the source", why));
         source.hidden().forEach(planner::hidden);
         local.problems().forEach(why -> planner.unlisted("the destination", why));
-    }
-
-    /** Omits the epoch and metadata if the source's do not apply to the offset. */
-    private static OffsetAndMetadata commit(GroupOffset.Commit commit, @Nullable CommittedOffset theirs) {
-        if (!commit.asAtSource() || theirs == null) {
-            return new OffsetAndMetadata(commit.offset());
-        }
-        Optional<Integer> epoch = theirs.leaderEpoch() < 0 ? Optional.empty() : Optional.of(theirs.leaderEpoch());
-        return new OffsetAndMetadata(commit.offset(), epoch, theirs.metadata());
     }
 
     private static GroupOffset.@Nullable Committed value(@Nullable CommittedOffset offset) {

@@ -27,6 +27,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidPidMappingException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,9 @@ public final class GroupSync implements AutoCloseable {
     private final Parts parts;
     private final GroupMemory memory = new GroupMemory();
     private final OffsetOrigins origins = new OffsetOrigins();
+    private final LocalGroups locals = new LocalGroups();
+    private final OffsetSnapshots snapshots;
+    private final GroupsAtGap atGap;
     private final OffsetRefresh refresh;
     private final GroupConfigSync configs;
     private final StreamsCheck streams;
@@ -56,6 +61,11 @@ public final class GroupSync implements AutoCloseable {
 
     /** Topics of this round whose progress cannot be recorded. */
     private List<Skipped> unrecorded = List.of();
+
+    /** The partitions of the planned move that this round is for. */
+    private Set<TopicPartition> moved = Set.of();
+
+    private GroupFacts lastFacts = GroupFacts.NONE;
 
     private volatile Status status = new Status(0, -1);
 
@@ -86,7 +96,8 @@ public final class GroupSync implements AutoCloseable {
      * Progress so far. Immutable.
      *
      * @param committed offsets
-     * @param lastMs when the last successful round ended, wall clock; -1 if there was none
+     * @param lastMs since when the offsets on the destination are known to be synced, wall clock: the end of the last successful round,
+     *     or the time of the snapshot that it committed if newer offsets are held back; -1 before the first
      */
     public record Status(long committed, long lastMs) {
         /** Combines two statuses, keeping the older time of the last round. */
@@ -105,6 +116,8 @@ public final class GroupSync implements AutoCloseable {
 
     public GroupSync(Parts parts) {
         this.parts = parts;
+        this.snapshots = new OffsetSnapshots(parts);
+        this.atGap = new GroupsAtGap(parts);
         this.refresh = new OffsetRefresh(parts, origins);
         this.configs =
                 new GroupConfigSync(parts.state().mirror(), parts.destination().configs());
@@ -119,6 +132,28 @@ public final class GroupSync implements AutoCloseable {
 
     public Rounds rounds() {
         return rounds;
+    }
+
+    /**
+     * Runs a round in which the offsets of a planned move's partitions wait for no other partition. Thread-safe.
+     *
+     * @param closed whether a switchover has closed the partitions on the source, so that clients may be moving
+     * @return the skipped items
+     * @throws NoAnswerException if the round fails
+     */
+    public List<Skipped> forMove(Set<TopicPartition> partitions, boolean closed) {
+        synchronized (rounds) {
+            moved = Set.copyOf(partitions);
+            if (closed) {
+                moved.forEach(partition ->
+                        locals.switching(partition.topic(), parts.state().nowMs()));
+            }
+            try {
+                return rounds.now();
+            } finally {
+                moved = Set.of();
+            }
+        }
     }
 
     /** Releases the transactional id. Thread-safe; does not block. */
@@ -141,6 +176,7 @@ public final class GroupSync implements AutoCloseable {
             seen = done.round();
             return ended(done);
         } finally {
+            atGap.run(lastFacts);
             refresh.run(seen);
         }
     }
@@ -185,7 +221,11 @@ public final class GroupSync implements AutoCloseable {
         if (round != null && settings != null) {
             skipped.addAll(beyondOffsets(round, settings));
         }
-        status = new Status(status.committed() + offsets, parts.state().nowMs());
+        long nowMs = parts.state().nowMs();
+        long asOfMs =
+                done.plan().asOfMs() < 0 ? nowMs : Math.min(nowMs, done.plan().asOfMs());
+        rounds.trailing(Duration.ofMillis(nowMs - asOfMs));
+        status = new Status(status.committed() + offsets, asOfMs);
         reports.skipped(done.facts().reports(), skipped);
         return skipped;
     }
@@ -209,12 +249,14 @@ public final class GroupSync implements AutoCloseable {
     private Ended attempt(boolean mayBegin) {
         boolean held = parts.commits().holds();
         GroupFacts facts = parts.facts().without(replaced);
+        lastFacts = facts;
         if (!facts.mirrors()) {
             return new Ended(facts, null, GroupPlan.NOTHING, Map.of());
         }
         ClusterGroups source = parts.source().get();
+        long readMs = parts.state().nowMs();
         GroupRound round = read(facts, source);
-        GroupPlan plan = plan(round, source);
+        GroupPlan plan = plan(round, source, snapshots.take(round, source, readMs, moved));
         if (findsReplaced(plan)) {
             return attempt(mayBegin);
         }
@@ -245,6 +287,7 @@ public final class GroupSync implements AutoCloseable {
     /** Returns the groups that were rejected. */
     private Map<String, CommitRefusal> carryOut(GroupRound round, GroupPlan plan) {
         origins.sending(round, plan);
+        locals.sending(plan);
         Map<String, CommitRefusal> refused =
                 new HashMap<>(await(() -> parts.commits().commit(plan.commits())));
         origins.committed(plan.commits(), refused.keySet());
@@ -305,7 +348,7 @@ public final class GroupSync implements AutoCloseable {
         return new GroupRound(facts, scope, there, log, committed, local, present);
     }
 
-    private GroupPlan plan(GroupRound round, ClusterGroups source) {
+    private GroupPlan plan(GroupRound round, ClusterGroups source, OffsetSnapshots.Released released) {
         memory.enter(round.facts());
         ClusterGroups here = parts.destination();
         LogStarts starts = await(() -> here.logStarts(round.settled()));
@@ -313,10 +356,29 @@ public final class GroupSync implements AutoCloseable {
         LogStarts kept = new RetainedRecords(parts.configs())
                 .at(source, round.passed(logs), parts.state().nowMs());
         GroupPlanner planner = new GroupPlanner();
-        round.plan(planner, starts, logs, kept, memory);
+        locals.observe(round, assignments(round), parts.state().nowMs());
+        locals.onBoth(round).forEach((group, topics) -> planner.onBoth(group, topics, parts.type()));
+        round.plan(planner, starts, logs, kept, memory, new Advance(released, locals::isLocal));
         new DeletedOffsets(parts.type(), source, here)
                 .plan(planner, round, origins.observe(round, parts.type()), vanished(round.facts()));
-        return planner.plan();
+        return planner.plan(released);
+    }
+
+    /** Returns what the members on the destination read, of the groups that the source has too. */
+    private Map<String, Set<TopicPartition>> assignments(GroupRound round) {
+        Set<String> active = new HashSet<>(round.active());
+        active.retainAll(round.followed());
+        try {
+            return await(() -> parts.destination().assignments(active));
+        } catch (NoAnswerException e) {
+            // One unavailable coordinator must not keep the other groups from being synced.
+            LOG.debug(
+                    "mirror {}: cannot read the members of groups {}",
+                    parts.state().mirror(),
+                    active,
+                    e);
+            return active.stream().collect(Collectors.toMap(group -> group, _ -> Set.of()));
+        }
     }
 
     private VanishedOffsets vanished(GroupFacts facts) {
@@ -324,7 +386,7 @@ public final class GroupSync implements AutoCloseable {
     }
 
     private List<StateRecord> progress(GroupRound round, GroupPlan plan, Map<String, CommitRefusal> refused) {
-        GroupRecords progress = new GroupRecords(round, plan, refused);
+        GroupRecords progress = new GroupRecords(round, plan, refused, locals);
         List<StateRecord> records = progress.records(
                 parts.state().mirror(), parts.type(), origins, parts.state().nowMs());
         unrecorded = progress.oversized();

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * Finds out whether a listing of groups is complete. ListGroups omits, without an error, the groups that the principal
@@ -22,6 +23,8 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  */
 final class ListingEvidence {
     static final String OFFSETS_TOPIC = "__consumer_offsets";
+
+    static final String NO_COORDINATOR = "its partition of " + OFFSETS_TOPIC + " has no leader";
 
     /** Starts with a character that is unlikely to continue the prefix of an ACL. */
     private static final String PROBE = "~kmirrord-probe-";
@@ -32,6 +35,9 @@ final class ListingEvidence {
             LongTimers.of(Duration.ofMinutes(5)).toNanos();
 
     private volatile long describeAgainNanos = System.nanoTime();
+
+    /** The last listing has found a coordinator to be unavailable. */
+    private volatile boolean degraded;
 
     /** The requests that supply evidence. */
     interface Cluster {
@@ -71,6 +77,35 @@ final class ListingEvidence {
 
     /** Lists groups. Probes come first: they wait for a leader, which would prove nothing about an earlier listing. */
     CompletableFuture<GroupList> list(Cluster cluster, GroupScope scope) {
+        return listed(cluster, scope).thenApply(list -> {
+            degraded = !list.problems().isEmpty();
+            return list;
+        });
+    }
+
+    /** Returns whether the last listing has found a coordinator to be unavailable. */
+    boolean isDegraded() {
+        return degraded;
+    }
+
+    /**
+     * Finds the groups whose partition of the offsets topic has no leader. Kafka's client looks for their coordinator until its timeout,
+     * without a pause. Sends no request unless the last listing had problems, and finds none if the topic cannot be described.
+     */
+    CompletableFuture<Set<String>> withoutCoordinator(Cluster cluster, Set<String> groups) {
+        if (!degraded || isDenied()) {
+            return CompletableFuture.completedFuture(Set.of());
+        }
+        return cluster.leaders()
+                .handle((leaders, failure) -> failure != null || leaders.isEmpty()
+                        ? Set.of()
+                        : groups.stream()
+                                .filter(group ->
+                                        leaders.getOrDefault(Utils.abs(group.hashCode()) % leaders.size(), 0) < 0)
+                                .collect(Collectors.toSet()));
+    }
+
+    private CompletableFuture<GroupList> listed(Cluster cluster, GroupScope scope) {
         if (isDenied()) {
             return withoutLeaders(cluster, scope);
         }

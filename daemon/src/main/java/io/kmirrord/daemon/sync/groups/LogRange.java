@@ -7,4 +7,8 @@ package io.kmirrord.daemon.sync.groups;
  * @param start first offset of the log
  * @param end the high watermark
  */
-public record LogRange(long start, long end) {}
+public record LogRange(long start, long end) {
+    long within(long offset) {
+        return Math.max(start, Math.min(offset, end));
+    }
+}

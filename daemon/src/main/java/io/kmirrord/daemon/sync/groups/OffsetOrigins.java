@@ -9,7 +9,6 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.SyncedGroup;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -120,13 +119,8 @@ final class OffsetOrigins {
         round.committed()
                 .offsets()
                 .forEach((group, offsets) -> offsets.keySet().forEach(partition -> track(round, group, partition)));
-        Map<String, Map<String, Map<TopicPartition, CommittedOffset>>> byTopic = new HashMap<>();
-        round.present()
-                .offsets()
-                .forEach((group, offsets) -> offsets.forEach(
-                        (partition, offset) -> byTopic.computeIfAbsent(partition.topic(), name -> new HashMap<>())
-                                .computeIfAbsent(group, name -> new HashMap<>())
-                                .put(partition, offset)));
+        Map<String, Map<String, Map<TopicPartition, CommittedOffset>>> byTopic =
+                round.present().byTopic();
         List<Orphans> orphans = new ArrayList<>();
         forEachMirroring((name, topic) -> {
             Map<String, Map<TopicPartition, CommittedOffset>> present = byTopic.getOrDefault(name, Map.of());

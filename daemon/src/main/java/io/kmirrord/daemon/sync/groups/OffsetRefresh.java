@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -114,10 +113,7 @@ final class OffsetRefresh {
                 .forEach((group, offsets) -> offsets.forEach((partition, offset) -> {
                     StateName state = facts.states().getOrDefault(partition, StateName.UNKNOWN);
                     if (REFRESHED.contains(state) && which.test(new Pair(group, partition))) {
-                        Optional<Integer> epoch =
-                                offset.leaderEpoch() < 0 ? Optional.empty() : Optional.of(offset.leaderEpoch());
-                        commits.computeIfAbsent(group, name -> new HashMap<>())
-                                .put(partition, new OffsetAndMetadata(offset.offset(), epoch, offset.metadata()));
+                        commits.computeIfAbsent(group, name -> new HashMap<>()).put(partition, offset.toCommit());
                     }
                 }));
         return commits;

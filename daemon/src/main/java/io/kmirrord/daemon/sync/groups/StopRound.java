@@ -65,14 +65,21 @@ record StopRound(GroupFacts facts, Map<TopicPartition, StopOffsets> stops) {
                 GroupOffset.Situation now = situation(new GroupPlan.Pair(group, one.getKey()), one.getValue(), range);
                 StopOffsets stop = stops.getOrDefault(one.getKey(), StopOffsets.NONE);
                 GroupOffset clamped = GroupOffset.beforeOpening(now);
+                boolean stale = now.state() == StateName.STOPPING
+                        && now.cutTo() >= 0
+                        && facts.hasStaleState(new GroupPlan.Pair(group, one.getKey()), one.getValue());
                 if (stop.skip(now, clamped) instanceof GroupOffset.Commit commit) {
-                    clamps |= clamped instanceof GroupOffset.Commit;
+                    clamps |= stale || clamped instanceof GroupOffset.Commit;
                     // The metadata, such as the stream time of Kafka Streams, stays true if the same records were read.
                     // The leader epoch ends at LMO, so a consumer would take a higher offset with it for a truncation.
-                    String metadata = one.getValue().offset() == stop.from() && stop.moves(stop.from(), commit.offset())
-                            ? one.getValue().metadata()
-                            : "";
+                    String metadata =
+                            !stale && one.getValue().offset() == stop.from() && stop.moves(stop.from(), commit.offset())
+                                    ? one.getValue().metadata()
+                                    : "";
                     changed.put(one.getKey(), new OffsetAndMetadata(commit.offset(), metadata));
+                } else if (stale && range.start() <= range.end()) {
+                    clamps = true;
+                    changed.put(one.getKey(), one.getValue().withoutMetadata().toCommit());
                 }
             }
             if (!changed.isEmpty()) {

@@ -137,6 +137,11 @@ final class InheritedSitesTest {
                 .containsExactly("kafka-features.sh upgrade --feature " + name + "=1");
         set(Map.of("groups.exclude", "shop"));
         expect(Precaution.BROKER_SETTINGS, Risk.NONE);
+
+        source.brokers().unlisted("broker 2 is down");
+        expect(Precaution.BROKER_SETTINGS, Risk.SOURCE_UNREAD);
+        set(Map.of("groups.exclude", "other"));
+        expect(Precaution.BROKER_SETTINGS, Risk.BROKERS_DIFFER);
     }
 
     @ParameterizedTest

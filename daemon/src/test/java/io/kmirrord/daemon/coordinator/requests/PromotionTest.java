@@ -173,6 +173,26 @@ final class PromotionTest {
         assertThat(promote().details().get("notes")).endsWith("which commit their own offsets");
     }
 
+    @Test
+    void aGroupOnBothClustersNeedsConfirmationAndIsNotLeftBehindThen() {
+        source.fake().commit("g", A0, new CommittedOffset(40, 3, ""));
+        assertThat(promote().done()).isTrue();
+        site.groups.commit("g", A0, new CommittedOffset(50, 3, ""));
+        source.fake().commit("g", A0, new CommittedOffset(80, 3, ""));
+        assertThat(left(promote())).contains("group g runs on both clusters", "--confirm-consumers");
+        assertThat(left(switchover(false, PromotionCheck.BEFORE_STOP))).contains("--delete-offsets --group g");
+
+        RecordValue.Outcome confirmed = outcome(
+                new PromotionCheck(List.of(), 0, PromotionCheck.BEFORE_STOP, site.clock.get() + 600_000, true, true));
+        assertThat(confirmed.done()).as(confirmed.message()).isTrue();
+        assertThat(confirmed.details().get("notes")).contains("group g runs on both clusters");
+        assertThat(site.groups.committed("g", A0)).isEqualTo(new CommittedOffset(50, 3, ""));
+        stop();
+        assertThat(outcome(new PromotionCheck(List.of(), 0, STOPPED_MS, site.clock.get() + 600_000, true))
+                        .done())
+                .isTrue();
+    }
+
     private RecordValue.Outcome switchover(boolean fenced, long stoppedMs) {
         return outcome(
                 new DaemonRequest.SwitchoverCheck(List.of(), fenced, false, stoppedMs, site.clock.get() + 8_000));

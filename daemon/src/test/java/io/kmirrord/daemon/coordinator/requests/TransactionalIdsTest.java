@@ -42,6 +42,16 @@ final class TransactionalIdsTest {
     }
 
     @Test
+    void aPartitionThatFailsHidesNoOtherProducer() {
+        source.failProducers(PARTITIONS.get(1));
+        assertThat(listed()).startsWith("unknown").contains("no leader");
+        source.transactional(A0, 1, "orders");
+        assertThat(listed())
+                .startsWith("orders; those of 1 partition are unknown")
+                .contains("no leader");
+    }
+
+    @Test
     void aFailedOrSilentSourceIsUnknown() {
         source.transactionResponses(CompletableFuture.failedFuture(new NotLeaderOrFollowerException("no leader")));
         assertThat(listed()).startsWith("unknown").contains("no leader");

@@ -42,7 +42,7 @@ final class ConnectSinksTest {
         site.here.kind(SINK, GroupList.Kind.EMPTY);
         assertThat(problemsAfter(1)).isEmpty();
         joinBoth(SINK);
-        assertThat(problemsAfter(1)).isEmpty();
+        assertThat(problemsAfter(1)).containsExactly(SINK + " GROUP_ON_BOTH");
     }
 
     @Test

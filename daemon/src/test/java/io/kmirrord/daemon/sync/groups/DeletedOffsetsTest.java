@@ -164,6 +164,7 @@ final class DeletedOffsetsTest {
     void aGroupThatHadMembersIsTheSyncsOnceAllItsOffsetsWereOverwritten() {
         site.here.commit("moved", A0, at(30, 3));
         site.here.join("moved");
+        site.generation(8);
         site.source.commit("moved", A0, at(30, 3));
         round();
         site.source.commit("moved", A0, at(40, 3));

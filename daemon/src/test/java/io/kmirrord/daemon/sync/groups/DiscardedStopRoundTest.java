@@ -9,6 +9,7 @@ import io.kmirrord.statemachine.view.RecordValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class DiscardedStopRoundTest {
@@ -29,7 +30,11 @@ final class DiscardedStopRoundTest {
                 Map.of(),
                 List.of(),
                 Map.of(),
-                read.delay());
+                read.delay(),
+                read.type(),
+                read.topics(),
+                read.partitions(),
+                Set.of());
         GroupOffsets none = new GroupOffsets(Map.of(), Map.of());
         GroupRound round = new GroupRound(
                 facts,
@@ -39,10 +44,11 @@ final class DiscardedStopRoundTest {
                 none,
                 site.here.list(GroupScope.ALL).join(),
                 none);
-        return (RecordValue.GroupSync) Objects.requireNonNull(new GroupRecords(round, GroupPlan.NOTHING, Map.of())
-                .records(MIRROR, GroupType.CONSUMER, new OffsetOrigins(), 0)
-                .get(0)
-                .value());
+        return (RecordValue.GroupSync)
+                Objects.requireNonNull(new GroupRecords(round, GroupPlan.NOTHING, Map.of(), new LocalGroups())
+                        .records(MIRROR, GroupType.CONSUMER, new OffsetOrigins(), 0)
+                        .get(0)
+                        .value());
     }
 
     @Test

@@ -203,7 +203,7 @@ final class GroupProgressTest {
         round(other);
         assertThat(site.topic.writes()).hasSize(writes);
         assertThat(second.commits()).hasSize(1);
-        site.source.commit("ahead", A0, at(90, 4));
+        site.source.commit("ahead", A0, at(80, 3));
         round(other);
         assertThat(recorded().ownPlaces()).containsExactly("used");
     }

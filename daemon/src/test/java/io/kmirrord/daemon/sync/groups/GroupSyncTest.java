@@ -269,8 +269,9 @@ final class GroupSyncTest {
         site.generation(8);
         round();
         assertThat(commits.begun()).isEqualTo(1);
-        // Twice, because data read before the id was taken is not used for decisions.
-        assertThat(site.here.rangesAsked()).isEqualTo(2);
+        // Twice, because data read before the id was taken is not used for decisions. Each time once for the snapshot,
+        // and once for the group.
+        assertThat(site.here.rangesAsked()).isEqualTo(4);
     }
 
     @Test
@@ -387,6 +388,8 @@ final class GroupSyncTest {
         assertThat(commits.commits()).hasSize(before);
 
         site.source.delete("gone");
+        // The deletion stays unconfirmed.
+        site.source.noLog(A0);
         site.nowMs.addAndGet(1);
         round();
         OffsetAndMetadata unchanged = new OffsetAndMetadata(50, Optional.of(3), "note");

@@ -58,6 +58,8 @@ final class GroupsFixture {
         generation(7);
         here.log(A0, 10, 100);
         here.log(A1, 0, 0);
+        source.log(A0, 0, 100);
+        source.log(A1, 0, 0);
     }
 
     /** Starts a generation in which both partitions are MIRRORING. */

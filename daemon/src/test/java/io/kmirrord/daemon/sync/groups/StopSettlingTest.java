@@ -113,6 +113,14 @@ final class StopSettlingTest {
     }
 
     @Test
+    void metadataThatCanReferToTruncatedRecordsIsDiscarded() {
+        site.here.commit("parallel", A1, new CommittedOffset(10, 3, "11-90 done"));
+        site.truncated(A1, StateName.STOPPING, 20);
+        done(settling(Duration.ofSeconds(10)).settle(MIRROR, A1));
+        assertThat(site.here.committed("parallel", A1)).isEqualTo(at(10, 3));
+    }
+
+    @Test
     @DisplayName("I5: offsets below the destination's log start offset are raised too")
     void i5OffsetsBelowTheLogAreRaised() {
         site.here.commit("g", A0, at(5, 3));
