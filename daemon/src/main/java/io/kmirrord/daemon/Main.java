@@ -29,7 +29,8 @@ public final class Main {
     private static final long CLOSE_MS = 8_000;
     private static final String HELP = """
             Usage: kmirrord FILE
-                   kmirrord --failover MIRROR [--topics PATTERNS] [--offset-gap N] [--yes] FILE
+                   kmirrord --failover MIRROR [--topics PATTERNS] [--offset-gap N]
+                            [--accept TORN_TRANSACTIONS] [--yes] FILE
                    kmirrord --release-rpo MIRROR [--topics PATTERNS] [--yes] FILE
                    kmirrord --help | --version
 
@@ -42,6 +43,7 @@ public final class Main {
                               this broker leads writable, and exit. Run it on every broker host.
               --release-rpo   On any broker host of a source, release the mirror's RPO limits without
                               the state topic, and exit. The destination is not told.
+              --accept        Open the partitions although their transactions can be torn.
               --topics        Comma-separated topic names or RE2 patterns; default all.
               --offset-gap    Offsets to leave unused in each partition; default 1000000000. This
                               command cannot read the mirror's failover.offset.gap.

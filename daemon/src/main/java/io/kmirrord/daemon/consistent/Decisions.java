@@ -150,11 +150,11 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
     }
 
     /** Returns the decision of a survey's points, with sets that open independently of each other. */
-    Decision bySet(Decision decision, Survey survey) {
+    Decision bySet(Decision decision, Survey survey, String operationId) {
         try (DestinationClient destination = open()) {
             return OffsetCeilings.read(survey, journal, destination.client())
                     .apply(decision)
-                    .inParts(survey.parts(decision));
+                    .inParts(survey.parts(decision), operationId);
         }
     }
 

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /** Finds the sets of one request that can fail over, and changes nothing. Confined to the thread of the {@link Supervisor}; blocks. */
-record SetsPlanner(MirrorCalls calls, Supervisor supervisor, ScopedFailover request, Predicate<String> wanted) {
+record SetsPlanner(MirrorCalls calls, Supervisor supervisor, String operationId, ScopedFailover request, Predicate<String> wanted) {
     /**
      * @param decision of the sets that are ready
      * @param closed the other sets
@@ -86,7 +86,7 @@ record SetsPlanner(MirrorCalls calls, Supervisor supervisor, ScopedFailover requ
                     .toList();
             if (unready.isEmpty()) {
                 decision = Optional.of(
-                        supervisor.decisions.bySet(preview.decision().orElseThrow(), survey));
+                        supervisor.decisions.bySet(preview.decision().orElseThrow(), survey, operationId));
             }
             unconfirmed.putAll(confirmed ? Map.of() : old);
             undecided |= survey.blocked().stream().anyMatch(Verdict.Blocked::undecided)

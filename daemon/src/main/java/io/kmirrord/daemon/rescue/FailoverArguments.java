@@ -17,9 +17,12 @@ import java.util.OptionalLong;
  *
  * @param topics empty for all topics of the mirror
  * @param confirmed false if the partitions are only to be listed
+ * @param torn whether partitions with transactions may open
  * @param file the daemon's properties file
  */
-record FailoverArguments(String mirror, TopicPatterns topics, boolean confirmed, Path file, OptionalLong offsetGap) {
+record FailoverArguments(String mirror, TopicPatterns topics, boolean confirmed, Path file, OptionalLong offsetGap, boolean torn) {
+    static final String TORN = "TORN_TRANSACTIONS";
+
     /** @throws SettingsException naming the invalid argument */
     static FailoverArguments parse(List<String> arguments) throws SettingsException {
         Deque<String> rest = new ArrayDeque<>(arguments);
@@ -27,6 +30,7 @@ record FailoverArguments(String mirror, TopicPatterns topics, boolean confirmed,
         List<String> patterns = new ArrayList<>();
         List<String> files = new ArrayList<>();
         boolean confirmed = false;
+        boolean torn = false;
         OptionalLong offsetGap = OptionalLong.empty();
         while (!rest.isEmpty()) {
             String argument = rest.pop();
@@ -36,6 +40,12 @@ record FailoverArguments(String mirror, TopicPatterns topics, boolean confirmed,
                 patterns.addAll(List.of(value(argument, rest).split(",", -1)));
             } else if (argument.equals("--offset-gap") && !arguments.contains(LocalRelease.OPTION)) {
                 offsetGap = OptionalLong.of(offsetGap(value(argument, rest)));
+            } else if (argument.equals("--accept") && !arguments.contains(LocalRelease.OPTION)) {
+                String risk = value(argument, rest);
+                if (!risk.equals(TORN)) {
+                    throw invalid("Invalid --accept '" + risk + "'");
+                }
+                torn = true;
             } else if (argument.equals("--yes")) {
                 confirmed = true;
             } else if (argument.startsWith("-")) {
@@ -49,7 +59,7 @@ record FailoverArguments(String mirror, TopicPatterns topics, boolean confirmed,
         }
         try {
             return new FailoverArguments(
-                    mirrors.get(0), TopicPatterns.parse(patterns), confirmed, Path.of(files.get(0)), offsetGap);
+                    mirrors.get(0), TopicPatterns.parse(patterns), confirmed, Path.of(files.get(0)), offsetGap, torn);
         } catch (BadPatternException e) {
             throw invalid("Invalid --topics: " + e.getMessage());
         }
@@ -78,6 +88,6 @@ record FailoverArguments(String mirror, TopicPatterns topics, boolean confirmed,
         return new SettingsException(
                 List.of(
                         problem
-                                + "; accepted: kmirrord --failover MIRROR [--topics PATTERNS] [--offset-gap N] [--yes] FILE, or --release-rpo MIRROR [--topics PATTERNS] [--yes] FILE"));
+                                + "; accepted: kmirrord --failover MIRROR [--topics PATTERNS] [--offset-gap N] [--accept TORN_TRANSACTIONS] [--yes] FILE, or --release-rpo MIRROR [--topics PATTERNS] [--yes] FILE"));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.rescue;
 
+import java.util.stream.Gatherers;
 import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.client.BridgeClients;
 import io.kmirrord.bridge.client.ClientConfig;
@@ -61,6 +62,7 @@ public final class LocalFailover {
     private static final int THREADS = 64;
 
     private static final int MOST_LISTED = 20;
+    private static final int PARTITIONS_PER_REQUEST = 1_000;
 
     private final FailoverArguments arguments;
     private final BridgeClient bridge;
@@ -137,9 +139,23 @@ public final class LocalFailover {
         if (!arguments.confirmed()) {
             return report(node, before, partition -> "not opened without --yes; opening cannot be undone");
         }
+        if (!arguments.torn() && isRecorded(before)) {
+            out.accept("Nothing was changed: mirror '" + arguments.mirror() + "' has transactions or ordered topics, and this command cannot rewind"
+                    + " them to a recovery point. Repair the state topic and run `mirrorctl failover`, or add --accept " + FailoverArguments.TORN + ".");
+            return REJECTED;
+        }
         Map<MirrorPartition, String> reasons = new HashMap<>();
         FencedPartitions after = open(before, reasons);
         return report(node, after, partition -> reasons.getOrDefault(partition, "its leader has just changed"));
+    }
+
+    /** Only a mirror with a journal has cleaner limits, which are in the metadata log. */
+    private boolean isRecorded(FencedPartitions fenced) {
+        return fenced.led().keySet().stream()
+                .map(MirrorPartition::bridgeId)
+                .gather(Gatherers.windowFixed(PARTITIONS_PER_REQUEST))
+                .flatMap(part -> await(bridge.send(new Request.DescribeCleanerLimits(part), Response.CleanerLimits.class)).offsets().stream())
+                .anyMatch(limit -> limit != Response.CleanerLimits.NONE);
     }
 
     /** Works in rounds, so that a partition that cannot open keeps no other one fenced. */

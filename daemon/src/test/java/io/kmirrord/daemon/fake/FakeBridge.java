@@ -117,6 +117,9 @@ public final class FakeBridge implements BridgeClient {
                             .map(partition -> log(partition).describe(partition))
                             .toList());
         }
+        if (request instanceof Request.DescribeCleanerLimits limits) {
+            return new Response.CleanerLimits(Collections.nCopies(limits.partitions().size(), Response.CleanerLimits.NONE));
+        }
         if (request instanceof Request.CheckTruncations check) {
             return new Response.Obstacles(
                     Collections.nCopies(check.truncations().size(), obstacle));

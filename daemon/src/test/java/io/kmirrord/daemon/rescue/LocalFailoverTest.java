@@ -90,7 +90,7 @@ final class LocalFailoverTest {
     }
 
     private void requireNoChange() {
-        assertThat(fake.requests()).hasOnlyElementsOfTypes(Request.Describe.class, Request.DescribeLight.class);
+        assertThat(fake.requests()).hasOnlyElementsOfTypes(Request.Describe.class, Request.DescribeLight.class, Request.DescribeCleanerLimits.class);
     }
 
     @Test
@@ -103,6 +103,16 @@ final class LocalFailoverTest {
                         "  orders-0: not opened without --yes; opening cannot be undone",
                         "  bills-0: not led by node 2; run this command on its leader's host");
         requireNoChange();
+    }
+
+    @Test
+    void aMirrorWithAJournalNeedsTheConsentToTornTransactions() throws SettingsException {
+        fake.rule(request -> request instanceof Request.DescribeCleanerLimits ? new Response.CleanerLimits(List.of(7L)) : null);
+        assertThat(run("--failover west --yes f")).isEqualTo(LocalFailover.REJECTED);
+        assertThat(lines.getFirst()).contains("--accept TORN_TRANSACTIONS");
+        requireNoChange();
+        run("--failover west --accept TORN_TRANSACTIONS --yes f");
+        assertThat(fake.requests(Request.AdvanceFence.class)).isNotEmpty();
     }
 
     @Test
@@ -149,7 +159,7 @@ final class LocalFailoverTest {
                 false,
                 List.of(new Response.OpenTransaction(1, (short) 0, 4, 0)));
         Map<UUID, Fence> preparing = Map.of(ORDERS.topicId(), Fence.parse("v1;west;7;PREPARING;-1;"));
-        fake.rule(request -> new Response.Description(1, preparing, List.of(log)));
+        fake.rule(request -> request instanceof Request.DescribeCleanerLimits ? null : new Response.Description(1, preparing, List.of(log)));
         assertThat(run("--failover west --yes f")).isEqualTo(LocalFailover.STILL_FENCED);
         assertThat(lines.get(1)).contains("a transaction is open from offset 4");
         requireNoChange();

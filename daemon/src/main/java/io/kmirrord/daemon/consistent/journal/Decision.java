@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent.journal;
 
+import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -25,6 +26,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param expiresMs wall clock; unless the failover has started by then, it is planned again
  * @param parts that open independently of each other; none if all topics open together
  * @param ceilings the highest offsets that groups without members may keep in the mirror's other stopped topics
+ * @param operation the command's entry in the history, which tells a failover from a stop; null for a failover of all sets or none
  */
 public record Decision(
         Map<String, Topic> topics,
@@ -38,7 +40,7 @@ public record Decision(
         List<Part> parts,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<Offset> ceilings) {
+        List<Offset> ceilings, @Nullable String operation) {
     public record Topic(long generation, Rewind rewind) {}
 
     public record Offset(String group, String topic, int partition, long offset, String metadata) {}
@@ -59,7 +61,7 @@ public record Decision(
             Set<String> localGroups,
             RecoveryPoint point,
             long expiresMs) {
-        this(topics, offsets, groups, localGroups, point, expiresMs, List.of(), List.of());
+        this(topics, offsets, groups, localGroups, point, expiresMs, List.of(), List.of(), null);
     }
 
     public Decision {
@@ -94,15 +96,15 @@ public record Decision(
         List<Offset> kept = offsets.stream()
                 .filter(offset -> own.containsKey(offset.topic()))
                 .toList();
-        return new Decision(own, kept, ownGroups, localGroups, point, expiresMs, List.of(), ceilings);
+        return new Decision(own, kept, ownGroups, localGroups, point, expiresMs, List.of(), ceilings, operation);
     }
 
-    public Decision inParts(List<Part> others) {
-        return new Decision(topics, offsets, groups, localGroups, point, expiresMs, others, ceilings);
+    public Decision inParts(List<Part> others, String operationId) {
+        return new Decision(topics, offsets, groups, localGroups, point, expiresMs, others, ceilings, operationId);
     }
 
     public Decision withOffsets(List<Offset> own, List<Offset> elsewhere) {
-        return new Decision(topics, own, groups, localGroups, point, expiresMs, parts, elsewhere);
+        return new Decision(topics, own, groups, localGroups, point, expiresMs, parts, elsewhere, operation);
     }
 
     /** Returns this decision with its effect on groups, as in {@link RecoveryPoint#changing}. */
@@ -114,7 +116,6 @@ public record Decision(
                 localGroups,
                 point.changing(changedOffsets, notCovered),
                 expiresMs,
-                parts,
-                ceilings);
+                parts, ceilings, operation);
     }
 }
