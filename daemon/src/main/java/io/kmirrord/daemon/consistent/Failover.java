@@ -224,7 +224,8 @@ record Failover(MirrorState state, GroupReset groups, Decision decision) {
 
     private List<StateRecord> records(
             List<DesiredTopic> topics, ToLongFunction<DesiredTopic> gap, Function<Rewind, @Nullable Rewind> stored) {
-        String operation = Objects.requireNonNullElse(decision.operation(), UUID.randomUUID().toString());
+        String operation = Objects.requireNonNullElse(
+                decision.operation(), UUID.randomUUID().toString());
         List<StateRecord> records = new ArrayList<>();
         for (DesiredTopic topic : topics) {
             DesiredState before = topic.desired();

@@ -26,7 +26,12 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /** Finds the sets of one request that can fail over, and changes nothing. Confined to the thread of the {@link Supervisor}; blocks. */
-record SetsPlanner(MirrorCalls calls, Supervisor supervisor, String operationId, ScopedFailover request, Predicate<String> wanted) {
+record SetsPlanner(
+        MirrorCalls calls,
+        Supervisor supervisor,
+        String operationId,
+        ScopedFailover request,
+        Predicate<String> wanted) {
     /**
      * @param decision of the sets that are ready
      * @param closed the other sets

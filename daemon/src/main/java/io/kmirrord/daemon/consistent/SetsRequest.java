@@ -125,7 +125,8 @@ final class SetsRequest {
             Predicate<String> wanted = FailoverRequest.wanted(request)
                     .and(topic -> started.stream()
                             .noneMatch(failover -> failover.decision().topics().containsKey(topic)));
-            SetsPlanner.Result result = new SetsPlanner(calls, supervisor, key.requestId(), request, wanted).plan(scope);
+            SetsPlanner.Result result =
+                    new SetsPlanner(calls, supervisor, key.requestId(), request, wanted).plan(scope);
             RecoverySets sets = RecoverySets.of(result.closed());
             closed = new RecoverySets(sets.sets(), sets.omitted(), sets.blocked(), result.confirmLoss());
             unordered = unordered.isEmpty() ? result.unordered() : unordered;

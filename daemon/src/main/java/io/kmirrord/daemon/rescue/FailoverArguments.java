@@ -20,7 +20,8 @@ import java.util.OptionalLong;
  * @param torn whether partitions with transactions may open
  * @param file the daemon's properties file
  */
-record FailoverArguments(String mirror, TopicPatterns topics, boolean confirmed, Path file, OptionalLong offsetGap, boolean torn) {
+record FailoverArguments(
+        String mirror, TopicPatterns topics, boolean confirmed, Path file, OptionalLong offsetGap, boolean torn) {
     static final String TORN = "TORN_TRANSACTIONS";
 
     /** @throws SettingsException naming the invalid argument */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.rescue;
 
-import java.util.stream.Gatherers;
 import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.client.BridgeClients;
 import io.kmirrord.bridge.client.ClientConfig;
@@ -39,6 +38,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Gatherers;
 
 /**
  * Opens the mirror partitions that the local broker leads, using only the storage bridge and the fences. It needs
@@ -140,8 +140,10 @@ public final class LocalFailover {
             return report(node, before, partition -> "not opened without --yes; opening cannot be undone");
         }
         if (!arguments.torn() && isRecorded(before)) {
-            out.accept("Nothing was changed: mirror '" + arguments.mirror() + "' has transactions or ordered topics, and this command cannot rewind"
-                    + " them to a recovery point. Repair the state topic and run `mirrorctl failover`, or add --accept " + FailoverArguments.TORN + ".");
+            out.accept("Nothing was changed: mirror '" + arguments.mirror()
+                    + "' has transactions or ordered topics, and this command cannot rewind"
+                    + " them to a recovery point. Repair the state topic and run `mirrorctl failover`, or add --accept "
+                    + FailoverArguments.TORN + ".");
             return REJECTED;
         }
         Map<MirrorPartition, String> reasons = new HashMap<>();
@@ -154,7 +156,10 @@ public final class LocalFailover {
         return fenced.led().keySet().stream()
                 .map(MirrorPartition::bridgeId)
                 .gather(Gatherers.windowFixed(PARTITIONS_PER_REQUEST))
-                .flatMap(part -> await(bridge.send(new Request.DescribeCleanerLimits(part), Response.CleanerLimits.class)).offsets().stream())
+                .flatMap(part ->
+                        await(bridge.send(new Request.DescribeCleanerLimits(part), Response.CleanerLimits.class))
+                                .offsets()
+                                .stream())
                 .anyMatch(limit -> limit != Response.CleanerLimits.NONE);
     }
 

@@ -205,8 +205,9 @@ class FailoverTest {
     }
 
     private void divide() {
-        decision = decision.inParts(List.of(
-                new Decision.Part(List.of("a", "b"), Set.of("app")), new Decision.Part(List.of("c"), Set.of())), "op-7");
+        decision = decision.inParts(
+                List.of(new Decision.Part(List.of("a", "b"), Set.of("app")), new Decision.Part(List.of("c"), Set.of())),
+                "op-7");
     }
 
     @Test
@@ -236,7 +237,10 @@ class FailoverTest {
         assertThat(open()).containsExactly("c");
         assertThat(step().toString()).contains("active members on the destination: app");
         List<RecordKey.MirrorTopic> keys = topic.ask(view -> List.copyOf(view.desiredKeys("m", "c")));
-        assertThat(keys).filteredOn(key -> key.revision() > 0).extracting(RecordKey.MirrorTopic::operationId).containsOnly("op-7");
+        assertThat(keys)
+                .filteredOn(key -> key.revision() > 0)
+                .extracting(RecordKey.MirrorTopic::operationId)
+                .containsOnly("op-7");
     }
 
     @Test

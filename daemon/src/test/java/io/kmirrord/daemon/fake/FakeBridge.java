@@ -118,7 +118,8 @@ public final class FakeBridge implements BridgeClient {
                             .toList());
         }
         if (request instanceof Request.DescribeCleanerLimits limits) {
-            return new Response.CleanerLimits(Collections.nCopies(limits.partitions().size(), Response.CleanerLimits.NONE));
+            return new Response.CleanerLimits(
+                    Collections.nCopies(limits.partitions().size(), Response.CleanerLimits.NONE));
         }
         if (request instanceof Request.CheckTruncations check) {
             return new Response.Obstacles(

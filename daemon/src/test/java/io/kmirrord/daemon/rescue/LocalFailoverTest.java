@@ -90,7 +90,9 @@ final class LocalFailoverTest {
     }
 
     private void requireNoChange() {
-        assertThat(fake.requests()).hasOnlyElementsOfTypes(Request.Describe.class, Request.DescribeLight.class, Request.DescribeCleanerLimits.class);
+        assertThat(fake.requests())
+                .hasOnlyElementsOfTypes(
+                        Request.Describe.class, Request.DescribeLight.class, Request.DescribeCleanerLimits.class);
     }
 
     @Test
@@ -107,7 +109,8 @@ final class LocalFailoverTest {
 
     @Test
     void aMirrorWithAJournalNeedsTheConsentToTornTransactions() throws SettingsException {
-        fake.rule(request -> request instanceof Request.DescribeCleanerLimits ? new Response.CleanerLimits(List.of(7L)) : null);
+        fake.rule(request ->
+                request instanceof Request.DescribeCleanerLimits ? new Response.CleanerLimits(List.of(7L)) : null);
         assertThat(run("--failover west --yes f")).isEqualTo(LocalFailover.REJECTED);
         assertThat(lines.getFirst()).contains("--accept TORN_TRANSACTIONS");
         requireNoChange();
@@ -159,7 +162,9 @@ final class LocalFailoverTest {
                 false,
                 List.of(new Response.OpenTransaction(1, (short) 0, 4, 0)));
         Map<UUID, Fence> preparing = Map.of(ORDERS.topicId(), Fence.parse("v1;west;7;PREPARING;-1;"));
-        fake.rule(request -> request instanceof Request.DescribeCleanerLimits ? null : new Response.Description(1, preparing, List.of(log)));
+        fake.rule(request -> request instanceof Request.DescribeCleanerLimits
+                ? null
+                : new Response.Description(1, preparing, List.of(log)));
         assertThat(run("--failover west --yes f")).isEqualTo(LocalFailover.STILL_FENCED);
         assertThat(lines.get(1)).contains("a transaction is open from offset 4");
         requireNoChange();

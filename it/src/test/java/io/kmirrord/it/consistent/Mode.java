@@ -123,7 +123,7 @@ enum Mode {
      */
     record Response(Console console, Duration elapsed, OptionalLong extraLossMs, boolean confirmed) {
         private static final Pattern ADVICE =
-                Pattern.compile("run `mirrorctl (failover \\S+ --(consistent|yes --confirm-loss) [^`]+)`");
+                Pattern.compile("run `mirrorctl (failover \\S+ --(consistent|yes [^`]*--confirm-loss) [^`]+)`");
 
         /** Returns the arguments of the consistent failover that a rejection recommends. */
         Optional<List<String>> advice() {

@@ -61,6 +61,8 @@ final class DemoIT {
                 .isGreaterThan(1_500)
                 .isEqualTo(story.path("acknowledged").asLong() - 12);
         assertThat(story.path("duplicates").asLong(-1)).isZero();
+        assertThat(story.at("/bank/exact").asInt()).isEqualTo(40);
+        assertThat(demo.err()).contains("salvaged and truncated");
         assertThat(children()).isSubsetOf(before);
     }
 

@@ -277,7 +277,11 @@ final class OffsetGapIT {
                     "--topics",
                     EVENTS.topic(),
                     "--offset-gap",
-                    Long.toString(GAP), "--accept", "TORN_TRANSACTIONS", "--yes", file);
+                    Long.toString(GAP),
+                    "--accept",
+                    "TORN_TRANSACTIONS",
+                    "--yes",
+                    file);
             assertThat(run.exitCode()).as("%s", run).isIn(0, 7);
         }
         Records.write(east, EVENTS, 1, "third");

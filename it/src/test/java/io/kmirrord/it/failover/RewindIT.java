@@ -290,6 +290,8 @@ class RewindIT {
                 forth.mirror(),
                 "--topics",
                 "rescued",
+                "--accept",
+                "TORN_TRANSACTIONS",
                 "--offset-gap",
                 "0",
                 "--yes",

@@ -127,7 +127,11 @@ final class UpgradeIT {
             audit(site, "users", written);
 
             upgradeDaemon(site, 1, topic);
-            assertThat(Poll.until(UpgradedSite.PATIENCE, () -> Console.at(site.cluster(), "plan", "failover", MIRROR).out().contains("recovery point: 2")))
+            assertThat(Poll.until(
+                            UpgradedSite.PATIENCE,
+                            () -> Console.at(site.cluster(), "plan", "failover", MIRROR)
+                                    .out()
+                                    .contains("recovery point: 2")))
                     .as("the mirror of 0.7.0 starts its journal without a setting")
                     .isTrue();
             failOver(site, MIRROR, topic, load.stop());

@@ -26,7 +26,8 @@ record Accounts(
         long recovered,
         long lost,
         long duplicates,
-        long producerPauseMs) {
+        long producerPauseMs,
+        Bank.Ledger bank) {
     /**
      * Counts the records by outcome.
      *
@@ -39,7 +40,8 @@ record Accounts(
             Set<String> saved,
             List<String> replayed,
             List<List<String>> clusters,
-            Duration pause) {
+            Duration pause,
+            Bank.Ledger bank) {
         Set<String> everywhere = new HashSet<>(acknowledged);
         clusters.forEach(values -> everywhere.retainAll(Set.copyOf(values)));
         long salvaged = acknowledged.stream()
@@ -56,20 +58,22 @@ record Accounts(
                 replayed.stream().distinct().filter(saved::contains).count(),
                 acknowledged.size() - everywhere.size() - salvaged,
                 duplicates,
-                pause.toMillis());
+                pause.toMillis(),
+                bank);
     }
 
     String summary() {
         return String.format(
                 Locale.ROOT,
                 "Failover, failback and switchover: of %s, %d are on both clusters, %d were salvaged and %d are lost; %s.%n"
-                        + "The replay recovered %d of the salvaged records. The switchover paused the producer for %.1f s.",
+                        + "The replay recovered %d of the salvaged records. The switchover paused the producer for %.1f s.%n%s",
                 Plural.of(acknowledged, "acknowledged record"),
                 onBothClusters,
                 salvaged,
                 lost,
                 Plural.of(duplicates, "duplicate"),
                 recovered,
-                producerPauseMs / 1000.0);
+                producerPauseMs / 1000.0,
+                bank.summary());
     }
 }

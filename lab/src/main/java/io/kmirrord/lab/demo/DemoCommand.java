@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
         description = {
             "Runs a mirror, a failover, a failback and a switchover locally.",
             "Starts a source and a destination cluster of real Kafka brokers on this machine, writes every kind of record batch, mirrors it, and compares the source with all replicas on the destination.",
-            "If the source is Kafka 4.1 or later, it then kills the source, fails one topic over, fails it back, and switches it over with a running producer.",
+            "If the source is Kafka 4.1 or later, it then kills the source, fails an exactly-once application and one more topic over, fails that topic back, and switches it over with a running producer.",
             "The exit code is 0 only if everything is equal and no acknowledged record is lost. No process is left running."
         },
         mixinStandardHelpOptions = true,

@@ -42,7 +42,11 @@ record DemoReport(
     }
 
     boolean succeeded() {
-        return equal && (story == null || (story.lost() == 0 && story.recovered() == story.salvaged()));
+        return equal
+                && (story == null
+                        || (story.lost() == 0
+                                && story.recovered() == story.salvaged()
+                                && story.bank().exact() == story.bank().transfers()));
     }
 
     String print(OutputFormat format) {

@@ -34,7 +34,7 @@ import org.apache.kafka.common.record.internal.FileRecords;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.utils.Utils;
 
-/** Takes one topic through a disaster and back: failover, failback, switchover and replay. Not thread-safe. */
+/** Takes one topic through a disaster and back: failover, failback, switchover and replay. The {@link Bank} fails over too. Not thread-safe. */
 final class Story {
     private static final String TOPIC = "demo-orders";
     private static final int PARTITIONS = 3;
@@ -56,13 +56,18 @@ final class Story {
 
     /** Starts after {@link Site#mirror}. */
     Accounts tell() {
+        Bank bank = new Bank(clusters, progress, timeout);
+        bank.start();
         mirror();
+        bank.lagBehind();
         failOver();
+        Bank.Ledger ledger = bank.failOver();
         failBack();
         Duration pause = switchOver();
         List<String> active = read(site.source());
         Poll.until(timeout, () -> read(site.destination()).size() >= active.size());
-        return Accounts.of(acknowledged, salvaged(), recover(), List.of(active, read(site.destination())), pause);
+        return Accounts.of(
+                acknowledged, salvaged(), recover(), List.of(active, read(site.destination())), pause, ledger);
     }
 
     private void mirror() {
@@ -116,7 +121,7 @@ final class Story {
     private List<String> recover() {
         note("recovering the unreplicated records into " + TOPIC + ".recovered");
         clusters.run(progress, "--cluster source salvage replay destination --peer destination --topics " + TOPIC);
-        return read(site.source(), TOPIC + ".recovered");
+        return read(site, site.source(), TOPIC + ".recovered", PARTITIONS, timeout);
     }
 
     private void onDestination(String command, String options) {
@@ -134,17 +139,19 @@ final class Story {
     }
 
     private List<String> read(KafkaCluster cluster) {
-        return read(cluster, TOPIC);
+        return read(site, cluster, TOPIC, PARTITIONS, timeout);
     }
 
-    private List<String> read(KafkaCluster cluster, String topic) {
-        List<TopicPartition> partitions = IntStream.range(0, PARTITIONS)
+    /** Returns the committed values of a topic. */
+    static List<String> read(Site site, KafkaCluster cluster, String topic, int count, Duration timeout) {
+        List<TopicPartition> partitions = IntStream.range(0, count)
                 .mapToObj(number -> new TopicPartition(topic, number))
                 .toList();
         List<String> values = new ArrayList<>();
         Map<String, Object> settings = new HashMap<>(site.application(cluster));
         // Otherwise the old cluster would move this reader with the application.
         settings.put("client.id", "kmirrord-demo");
+        settings.put("isolation.level", "read_committed");
         try (Consumer<String, String> consumer =
                 new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             consumer.assign(partitions);

@@ -88,6 +88,14 @@ public final class ReversibleSite {
         return settings;
     }
 
+    /** Returns the option with which the destination mirrors the source. */
+    public String forwardSource() {
+        return "--source "
+                + (site.security().isPresent()
+                        ? SiteSecurity.PROFILE
+                        : site.source().bootstrapServers());
+    }
+
     /** Returns the options of a failback or switchover with which the source mirrors the destination. */
     public String reverseSource() {
         return "--source "

@@ -76,10 +76,14 @@ final class DemoReportTest {
                 Set.of("saved"),
                 List.of("saved"),
                 List.of(List.of("kept", "twice", "twice", "half"), List.of("kept", "twice")),
-                Duration.ofMillis(1_250));
+                Duration.ofMillis(1_250),
+                Bank.Ledger.of(
+                        List.of("once", "twice", "torn"),
+                        List.of("once", "twice", "twice", "torn"),
+                        List.of("once", "twice")));
         DemoReport report = new DemoReport(true, "4.4.0", "4.4.0", 1, 1, List.of(), accounts);
 
-        assertThat(accounts).isEqualTo(new Accounts(5, 2, 1, 1, 2, 1, 1_250));
+        assertThat(accounts).isEqualTo(new Accounts(5, 2, 1, 1, 2, 1, 1_250, new Bank.Ledger(3, 1)));
         assertThat(report.succeeded()).isFalse();
         assertThat(report.print(OutputFormat.TABLE)).contains("1 were salvaged and 2 are lost; 1 duplicate.");
     }

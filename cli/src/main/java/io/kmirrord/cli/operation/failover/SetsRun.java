@@ -169,7 +169,8 @@ record SetsRun(Invocation call, Destination destination, DesiredStatePlan plan, 
     /** Withdraws the request if it gets no response, so that no coordinator rewinds topics after the command has reported them. */
     private SetsOutcome call(Requests requests, Change change) {
         long expiresMs = requests.expiresMs();
-        RecordKey.Request key = requests.send(change.stamp().operationId(), destination.readToEnd(view -> request(view, false, expiresMs)));
+        RecordKey.Request key = requests.send(
+                change.stamp().operationId(), destination.readToEnd(view -> request(view, false, expiresMs)));
         call.noteProgress(change.name() + " " + call.mirror() + ": waiting for the mirror's coordinator");
         Waiter waiter = change.waiter(
                 destination, "the rewinds may still start or be running; repeat the command to complete it");

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent.journal;
 
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A consistent failover as it is stored in the journal before any log changes. A successor continues from it, because truncation destroys
@@ -40,7 +40,9 @@ public record Decision(
         List<Part> parts,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<Offset> ceilings, @Nullable String operation) {
+        List<Offset> ceilings,
+
+        @Nullable String operation) {
     public record Topic(long generation, Rewind rewind) {}
 
     public record Offset(String group, String topic, int partition, long offset, String metadata) {}
@@ -116,6 +118,8 @@ public record Decision(
                 localGroups,
                 point.changing(changedOffsets, notCovered),
                 expiresMs,
-                parts, ceilings, operation);
+                parts,
+                ceilings,
+                operation);
     }
 }

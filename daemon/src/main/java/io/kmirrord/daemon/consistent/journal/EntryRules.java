@@ -132,7 +132,9 @@ final class EntryRules {
             within("partition", ceiling.partition(), 0, MOST_PARTITIONS);
             within("group offset", ceiling.offset(), 0, MOST_LONG);
         }
-        require(decision.operation() == null || decision.operation().matches("[\\w.-]{1,200}"), "its operation id is malformed");
+        require(
+                decision.operation() == null || decision.operation().matches("[\\w.-]{1,200}"),
+                "its operation id is malformed");
         decision.parts().forEach(part -> part.groups().forEach(EntryRules::text));
         Stream.concat(decision.groups().stream(), decision.localGroups().stream())
                 .forEach(EntryRules::text);
