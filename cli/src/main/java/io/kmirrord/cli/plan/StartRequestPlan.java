@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.Releases;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -41,7 +42,8 @@ public record StartRequestPlan(
         long fromMs,
         long expiresMs,
         boolean replaceEmpty,
-        boolean confirmConsumers) {
+        boolean confirmConsumers,
+        boolean acceptWiderAccess) {
     /** Failures whose remedy is --overwrite-local. */
     private static final Set<FailureCode> EMPTIED_BY_CONSENT = EnumSet.of(
             FailureCode.CUT_TO_EMPTY,
@@ -49,6 +51,32 @@ public record StartRequestPlan(
             FailureCode.SOURCE_LOST_DATA,
             FailureCode.SOURCE_UNSTABLE,
             FailureCode.TAIL_DIFFERS);
+
+    /** Plans a start that restarts topics, for which wider access needs no consent. */
+    public StartRequestPlan(
+            String mirror,
+            TopicPatterns includes,
+            TopicPatterns excludes,
+            boolean overwriteLocal,
+            boolean confirmCut,
+            long confirmedLoss,
+            long fromMs,
+            long expiresMs,
+            boolean replaceEmpty,
+            boolean confirmConsumers) {
+        this(
+                mirror,
+                includes,
+                excludes,
+                overwriteLocal,
+                confirmCut,
+                confirmedLoss,
+                fromMs,
+                expiresMs,
+                replaceEmpty,
+                confirmConsumers,
+                false);
+    }
 
     /**
      * Records to write.
@@ -111,7 +139,9 @@ public record StartRequestPlan(
                             fromMs,
                             expiresMs,
                             replaceEmpty,
-                            confirmConsumers)));
+                            confirmConsumers,
+                            // The previous release needs no consent, and rejects the setting that stores it.
+                            acceptWiderAccess && Releases.isUpgraded(view, stamp.nowMs()))));
             if (replaceEmpty) {
                 steps.add("replace destination topics of the same names that were never written to");
             }

@@ -10,6 +10,7 @@ import io.kmirrord.cli.plan.StartRequestPlan;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.ReadinessReport;
 import io.kmirrord.cli.report.Report;
+import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,8 @@ public record Start(
         long confirmedLoss,
         long fromMs,
         boolean replaceEmpty,
-        boolean confirmConsumers)
+        boolean confirmConsumers,
+        boolean acceptWiderAccess)
         implements Request<Report> {
     private static final String DEFAULT_FROM = "earliest";
 
@@ -61,6 +63,10 @@ public record Start(
                     "TIME",
                     "Where replication starts for topics that do not exist on the destination yet: earliest, latest, or a time such as 2026-12-24T06:00Z; default "
                             + DEFAULT_FROM + ". Older records are not replicated."),
+            Parameter.of(
+                    Field.ACCEPT,
+                    "FINDING",
+                    "With WIDER_ACCESS, mirror topics although principals whom the source denies can read them on the destination. The mirror stores this choice."),
             Parameter.NO_WAIT,
             Parameter.TIMEOUT,
             Parameter.DRY_RUN,
@@ -78,7 +84,8 @@ public record Start(
                         Field.FROM,
                         () -> StartRequestPlan.parseFrom(given.text(Field.FROM).orElse(DEFAULT_FROM), given.nowMs())),
                 given.has(Field.REPLACE_EMPTY),
-                given.has(Field.CONFIRM_CONSUMERS));
+                given.has(Field.CONFIRM_CONSUMERS),
+                given.accepted().contains(FindingCode.WIDER_ACCESS.name()));
     }
 
     @Override
@@ -115,6 +122,7 @@ public record Start(
                         fromMs,
                         run.expiresMs(),
                         replaceEmpty,
-                        confirmConsumers));
+                        confirmConsumers,
+                        acceptWiderAccess));
     }
 }

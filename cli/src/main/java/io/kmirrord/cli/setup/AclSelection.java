@@ -5,9 +5,9 @@ import io.kmirrord.statemachine.permission.Coverage;
 import io.kmirrord.statemachine.permission.Resource;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statetopic.ApplicationAcls;
+import io.kmirrord.statetopic.access.FollowedAcls;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -16,64 +16,53 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 
 /**
- * The ACL sync that setup generates. Immutable.
+ * The ACL sync that setup generates. It has no rules, so that it also covers later applications. Immutable.
  *
- * @param rules for the present ACLs of the mirror's applications; empty if setup generates no sync
  * @param notes name what is left out, and why
  */
-record AclSelection(String rules, List<String> notes) {
-    static final AclSelection NONE = new AclSelection("", List.of());
+record AclSelection(boolean enabled, List<String> notes) {
+    static final AclSelection NONE = new AclSelection(false, List.of());
 
     private static final int MOST_NAMED = 20;
 
-    /** @param wasOff whether an earlier run has written the mirror without a sync */
-    static AclSelection of(Site site, boolean wasOff) {
+    static AclSelection of(Site site) {
         SetupOptions chosen = site.options();
         ClusterFacts destination = site.destination();
-        boolean requested = chosen.mirror().acls().enabled();
         if (destination.acls().isEmpty()
+                || site.source().acls().isEmpty()
                 || chosen.settings().containsKey(Site.ACL_RULES)
-                || (!requested && chosen.settings().containsKey(Site.ACL_SYNC))) {
+                || (!chosen.mirror().acls().enabled() && chosen.settings().containsKey(Site.ACL_SYNC))) {
             return NONE;
         }
+        if (chosen.mirror().topicNames().hasPrefix()) {
+            return new AclSelection(
+                    false,
+                    List.of("The applications' ACLs are not synced, because the topics have other names on "
+                            + destination.name() + ". Create them on that cluster."));
+        }
         ApplicationAcls selection = new ApplicationAcls(destination.stateTopic(), destination.progressTopic());
-        Set<AclBinding> all = site.source().acls().orElse(Set.of());
-        List<AclBinding> needed = selection.among(
-                all,
-                mirrored(site),
-                site.accounts(site.source()).stream().map(Account::principal).collect(Collectors.toSet()));
-        String rules = ApplicationAcls.rules(
-                needed.stream().filter(selection::isSyncable).toList(), all);
-        if (rules.length() > ApplicationAcls.LONGEST_RULES) {
-            return omitted("they are too many to list. Select them with patterns in `--set " + Site.ACL_RULES
-                    + "=RULES`, and add `--set " + Site.ACL_SYNC + "=true`.");
-        }
-        // Otherwise the grants script asks for the value. A site that is already running might not repeat that script.
-        if (!rules.isEmpty()
-                && destination.mayAllowEveryone()
-                && !requested
-                && (wasOff || site.grants(destination).isEmpty())) {
-            return omitted(destination.name() + " may have " + ClusterFacts.ALLOW_EVERYONE
-                    + "=true, with which a synced ACL could lock out the daemons. If it is false, repeat this command with `--set "
-                    + Site.ACL_SYNC + "=true`.");
-        }
-        List<String> leftOut = needed.stream()
-                .filter(acl -> !selection.isSyncable(acl))
+        List<String> leftOut = selection
+                .among(
+                        site.source().acls().get(),
+                        mirrored(site),
+                        site.accounts(site.source()).stream()
+                                .map(Account::principal)
+                                .collect(Collectors.toSet()))
+                .stream()
+                .filter(acl -> ApplicationAcls.isAllow(acl)
+                        ? selection.includesOurs(acl.pattern()) && !FollowedAcls.canBeNarrowed(acl)
+                        : acl.entry().principal().equals("User:*"))
                 .map(AclSelection::text)
                 .toList();
         return new AclSelection(
-                rules,
+                true,
                 leftOut.isEmpty()
                         ? List.of()
-                        : List.of("These ACLs are not synced, because they would affect kmirrord's own resources or"
-                                + " principals, or do not fit a rule: "
-                                + NameList.sorted(leftOut, MOST_NAMED).text()
-                                + ". Create what the applications need on "
-                                + destination.name() + "; `check` lists them until then."));
-    }
-
-    private static AclSelection omitted(String why) {
-        return new AclSelection("", List.of("The applications' ACLs are not synced, because " + why));
+                        : List.of(
+                                "These ACLs are not synced, because they would affect kmirrord's own resources or principals: "
+                                        + NameList.sorted(leftOut, MOST_NAMED).text()
+                                        + ". Create what the applications need on "
+                                        + destination.name() + "; `check` lists them until then."));
     }
 
     private static String text(AclBinding acl) {

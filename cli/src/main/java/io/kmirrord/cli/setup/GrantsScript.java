@@ -110,7 +110,7 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
             created.forEach(account ->
                     text.append("user " + Commands.word(account.user()) + " " + account.file("scram") + "\n"));
         }
-        if (open(grants).isEmpty() || !cluster.mayAllowEveryone() || needsClosedCluster()) {
+        if (open(grants).isEmpty() || !cluster.mayAllowEveryone()) {
             text.append(commands(grants, ""));
         } else {
             text.append(
@@ -123,12 +123,6 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
         return Optional.of(text + "\necho '" + cluster.name() + ": users and ACLs are in place'\n");
     }
 
-    /** The generated ACL sync does not add the daemons' own ACL before the first one of a resource. */
-    private boolean needsClosedCluster() {
-        return cluster.name().equals(site.destination().name())
-                && !site.acls().rules().isEmpty();
-    }
-
     /** Returns the lines that stop the script before it changes anything. */
     private String guard(Map<String, List<Grant>> grants) {
         String why = "Nothing was changed: " + cluster.name() + " sets " + ClusterFacts.ALLOW_EVERYONE
@@ -137,16 +131,6 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
             return stop(
                     "!= false",
                     List.of(why, "The key was not set when this script was written. Run mirrorctl setup again."));
-        }
-        if (needsClosedCluster()) {
-            return stop(
-                    "!= false",
-                    List.of(
-                            why,
-                            "The mirror would add such ACLs, because it syncs those of the applications.",
-                            "Kafka hides the value, so look it up in server.properties.",
-                            "  If it is false, repeat this command with --allow-everyone=false.",
-                            "  If it is true, run mirrorctl setup again with --set " + Site.ACL_SYNC + "=false."));
         }
         OpenResources resources = OpenResources.of(cluster);
         List<String> lines = new ArrayList<>(List.of(why, "These resources have no ACL, or only some of them do:"));

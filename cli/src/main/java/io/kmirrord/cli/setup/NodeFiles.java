@@ -2,6 +2,7 @@
 package io.kmirrord.cli.setup;
 
 import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statetopic.StateTopicConfig;
 import java.util.ArrayList;
@@ -187,7 +188,9 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout, Passwords passw
         if (!peer.stateTopic().equals(cluster.stateTopic())) {
             profile.put("state.topic", peer.stateTopic());
         }
-        String rules = site.options().settings().getOrDefault(Site.ACL_RULES, "");
+        String rules = site.options()
+                .settings()
+                .getOrDefault(Site.ACL_RULES, site.acls().enabled() ? AclSettings.ALL : "");
         if (!rules.isBlank()) {
             profile.put("acls.allowed", rules);
         }

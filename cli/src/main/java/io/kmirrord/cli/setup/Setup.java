@@ -65,15 +65,11 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
         GeneratedDirectory secrets = new GeneratedDirectory(layout.secrets(), true);
         try {
             Optional<MirrorDefinition> earlier = earlierMirror(out);
-            boolean aclSyncWasOff = earlier.isPresent()
-                    && setting(earlier, Site.ACL_SYNC)
-                            .filter(Boolean::parseBoolean)
-                            .isEmpty();
-            Site checked = Site.of(options, destination, source, aclSyncWasOff);
+            Site checked = Site.of(options, destination, source);
             Passwords passwords = Passwords.read(layout.secrets());
             checked.accounts().forEach(passwords::add);
             Site site = offsetGap(earlier)
-                    .map(gap -> Site.of(options.with(OffsetGaps.SETTING, gap), destination, source, aclSyncWasOff))
+                    .map(gap -> Site.of(options.with(OffsetGaps.SETTING, gap), destination, source))
                     .orElse(checked)
                     .withKeyStores(layout.secrets());
             site.accounts().forEach(passwords::addKeyStore);

@@ -33,10 +33,9 @@ record Site(
     /**
      * Checks the clusters, and completes the options.
      *
-     * @param aclSyncWasOff whether an earlier run has written the mirror without an ACL sync
      * @throws io.kmirrord.cli.io.CliException SETUP_REJECTED, BAD_SETUP
      */
-    static Site of(SetupOptions chosen, ClusterFacts destination, ClusterFacts source, boolean aclSyncWasOff) {
+    static Site of(SetupOptions chosen, ClusterFacts destination, ClusterFacts source) {
         if (destination.id().equals(source.id())) {
             throw CliError.SETUP_REJECTED.withRemedy(
                     "correct the bootstrap servers of one of them",
@@ -54,10 +53,9 @@ record Site(
         if (chosen.oneWay() && !chosen.settings().containsKey("check.dismissed")) {
             options = options.with("check.dismissed", "failback,switchover");
         }
-        AclSelection acls =
-                AclSelection.of(new Site(chosen, destination, source, accounts, AclSelection.NONE), aclSyncWasOff);
-        if (!acls.rules().isEmpty()) {
-            options = options.with(ACL_RULES, acls.rules()).with(ACL_SYNC, "true");
+        AclSelection acls = AclSelection.of(new Site(chosen, destination, source, accounts, AclSelection.NONE));
+        if (acls.enabled()) {
+            options = options.with(ACL_SYNC, "true");
         }
         return new Site(options, destination, source, accounts, acls);
     }

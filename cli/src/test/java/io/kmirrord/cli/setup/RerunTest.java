@@ -68,17 +68,13 @@ final class RerunTest {
     }
 
     @Test
-    void anApplicationNeedsNoRestart() {
+    void anApplicationNeedsNoStep() {
         west.allow("User:shop", ResourceType.TOPIC, "orders", PatternType.LITERAL);
         setup("orders");
         carryOut();
         west.allow("User:audit", ResourceType.TOPIC, "orders", PatternType.LITERAL);
 
-        assertThat(setup("orders"))
-                .containsExactly(
-                        "sh site/east/install.sh /opt/kafka/libs",
-                        "sh site/west/install.sh /opt/kafka/libs",
-                        "mirrorctl --cluster east apply -f site/mirrors.yaml");
+        assertThat(setup("orders")).isEmpty();
     }
 
     @Test

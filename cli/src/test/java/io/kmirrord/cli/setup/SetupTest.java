@@ -5,18 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.bridge.files.OperatorFiles;
-import io.kmirrord.cli.definitions.MirrorDefinition;
-import io.kmirrord.cli.definitions.MirrorsFile;
 import io.kmirrord.cli.setup.SetupReport.Result;
 import io.kmirrord.statemachine.permission.Feature;
 import io.kmirrord.statemachine.permission.Grant;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.permission.Scope;
-import io.kmirrord.statemachine.settings.AclRule;
 import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statetopic.AclScope;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,12 +26,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
@@ -297,54 +290,31 @@ final class SetupTest {
     }
 
     @Test
-    void theApplicationsAclsAreSyncedUnlessThatCouldLockOut() throws Exception {
-        west.allow("User:shop", ResourceType.TOPIC, "bill", PatternType.PREFIXED);
-        west.allow("User:shop", ResourceType.GROUP, "shop", PatternType.LITERAL);
-        west.allow("User:other", ResourceType.TOPIC, "clicks", PatternType.LITERAL);
+    void theAclSyncNeedsNoRuleAndNoPresentApplication() throws Exception {
         setup();
-        String rules = "topic;bill.*;*;*;User:shop,group;shop;*;*;User:shop";
-        assertThat(site("mirrors.yaml")).content().contains(rules, "acls.sync.enabled");
-        assertThat(site("west/sources/east.properties")).content().contains("acls.allowed=" + rules + "\n");
+        assertThat(site("mirrors.yaml")).content().contains("acls.sync.enabled").doesNotContain("acls.include");
+        assertThat(site("west/sources/east.properties")).content().contains("acls.allowed=" + AclSettings.ALL + "\n");
 
         east.set(ClusterFacts.ALLOW_EVERYONE, "");
         setup();
-        assertThat(site("mirrors.yaml")).content().contains(rules, "acls.sync.enabled");
+        assertThat(site("mirrors.yaml")).content().contains("acls.sync.enabled");
         assertThat(grants("east", "", "--allow-everyone=false").changes()).contains("<--topic><orders>");
-        for (String option : List.of("", "--allow-everyone=true")) {
-            ScriptRun stopped = grants("east", ClusterFacts.ALLOW_EVERYONE + "=null", option);
-            assertThat(stopped.output()).contains("--allow-everyone=false", "--set acls.sync.enabled=false");
-            assertThat(stopped.changes()).isEmpty();
-        }
+        assertThat(grants("east", "", "--allow-everyone=true").exitCode()).isZero();
 
         settings.put("acls.sync.enabled", "false");
         setup();
-        assertThat(grants("east", "", "--allow-everyone=true").exitCode()).isZero();
-        settings.clear();
-        assertThat(setup().print()).contains("ACLs are not synced, because east may have");
-        assertThat(site("mirrors.yaml")).content().doesNotContain("acls");
+        assertThat(site("east/sources/west.properties")).content().doesNotContain("acls");
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"CN=shop,O=Acme\\, Inc.", "O'Brien", "CN=Müller", "CN=山田", "a,b (c|d) [e]^{999}{999}?\"#", " x "
-            })
-    void theRulesSelectExactlyAnUnusualName(String name) throws IOException {
-        west.allow("User:" + name, ResourceType.TOPIC, "orders", PatternType.LITERAL);
-        west.allow("User:" + name, ResourceType.GROUP, name, PatternType.LITERAL);
-        List<AclBinding> wanted = List.copyOf(west.acls);
+    @ValueSource(strings = {"CN=shop,O=Acme\\, Inc.", "O'Brien", "CN=Müller"})
+    void whatTheSyncLeavesOutIsNamed(String name) {
+        west.allow("User:" + name, ResourceType.TOPIC, "*", PatternType.LITERAL);
         west.allow("User:" + name, ResourceType.TRANSACTIONAL_ID, "*", PatternType.LITERAL);
-        west.allow("User:" + name + "2", ResourceType.GROUP, name, PatternType.LITERAL);
-        assertThat(setup().print()).contains("not synced", "ALLOW READ on TRANSACTIONAL_ID * for User:" + name);
 
-        MirrorDefinition mirror = MirrorsFile.read("", Files.readString(site("mirrors.yaml")), Set.of())
-                .getFirst();
-        for (String rules : List.of(
-                Objects.requireNonNull(mirror.settings()).getOrDefault("acls.include", ""),
-                OperatorFiles.properties(Files.readString(site("east/sources/west.properties")))
-                        .getOrDefault("acls.allowed", ""))) {
-            AclScope scope = new AclScope(new AclSettings(true, AclRule.list(rules), List.of(), 0));
-            assertThat(west.acls).filteredOn(scope::means).containsExactlyInAnyOrderElementsOf(wanted);
-        }
+        assertThat(setup().print())
+                .contains("not synced", "ALLOW READ on TRANSACTIONAL_ID * for User:" + name)
+                .doesNotContain("on TOPIC *");
     }
 
     @Test

@@ -264,11 +264,6 @@ final class OtherCommandsTest {
                 CliError.BAD_SETTINGS,
                 "'cluster' is never synced",
                 "accepted: topic, group, transactional-id");
-        refused(
-                cluster,
-                cluster.run("config", "west", "--set", "acls.sync.enabled=true"),
-                CliError.BAD_SETTINGS,
-                "acls.include is missing");
         var run = cluster.run(
                 "config",
                 "west",

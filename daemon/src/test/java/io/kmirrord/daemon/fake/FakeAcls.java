@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.fake;
 
 import io.kmirrord.daemon.sync.acls.AclAnswer;
+import io.kmirrord.daemon.sync.acls.AclCaller;
 import io.kmirrord.daemon.sync.acls.AclRefusal;
 import io.kmirrord.daemon.sync.acls.ClusterAcls;
 import io.kmirrord.daemon.sync.acls.UserAnswer;
@@ -34,6 +35,7 @@ public final class FakeAcls implements ClusterAcls {
     private @Nullable AclRefusal unreadableUsers;
     private @Nullable AclRefusal unalterable;
     private boolean mayAlter = true;
+    private boolean allowsEveryone;
     private boolean ranges = true;
     private @Nullable RuntimeException failure;
     private Runnable asked = () -> {};
@@ -102,6 +104,16 @@ public final class FakeAcls implements ClusterAcls {
     /** Sets whether the cluster matches ACLs for address ranges. */
     public synchronized void matchesRanges(boolean matches) {
         ranges = matches;
+    }
+
+    /** Opens the resources that have no ACL. */
+    public synchronized void allowEveryone() {
+        allowsEveryone = true;
+    }
+
+    @Override
+    public synchronized CompletableFuture<AclCaller> caller() {
+        return CompletableFuture.completedFuture(new AclCaller("User:kmirrord", allowsEveryone));
     }
 
     /** Sets whether the cluster reports that changes are allowed. */

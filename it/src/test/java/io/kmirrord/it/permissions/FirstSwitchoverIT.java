@@ -67,7 +67,8 @@ final class FirstSwitchoverIT {
         Records.create(west.cluster(), TOPIC, 1, 1);
         Records.write(west.cluster(), TOPIC, 1, 100);
         run(ExitCode.OK, "create west --source west --topics " + TOPIC);
-        run(ExitCode.OK, "start west");
+        assertThat(run(ExitCode.REFUSED, "start west").err()).contains("no authorizer", "--accept WIDER_ACCESS");
+        run(ExitCode.OK, "start west --accept WIDER_ACCESS");
     }
 
     private static Map<String, String> daemonSettings(SecuredListeners listeners) {

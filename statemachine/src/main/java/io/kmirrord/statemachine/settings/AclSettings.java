@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * Settings of the ACL sync: scope and interval (KIP-1279 8.7). Immutable.
  *
- * @param includes the declared scope, not empty if the sync is enabled
+ * @param includes the declared scope; empty for the ACLs of the mirror's applications
  * @param excludes in the same form; they take precedence
  * @param intervalMs between two rounds
  */
@@ -20,7 +20,8 @@ public record AclSettings(
     /** The exclusions that {@code migrate-mm2} generated before 0.7.0, which keep every producer out after a failover. */
     private static final List<AclRule> MIGRATION_EXCLUDES = AclRule.list("topic;*;WRITE;ALLOW;*,topic;*;ALL;ALLOW;*");
 
-    private static final String ALL = "topic;*;*;*;*,group;*;*;*;*,transactional-id;*;*;*;*";
+    /** The rules that select every ACL that can be synced. */
+    public static final String ALL = "topic;*;*;*;*,group;*;*;*;*,transactional-id;*;*;*;*";
 
     /** The topics that a synced WRITE or ALL permission may cover. */
     public enum Writes {
@@ -48,6 +49,11 @@ public record AclSettings(
                 : Optional.empty();
     }
 
+    /** Returns whether the sync selects the ACLs itself, because no rule does. */
+    public boolean followsApplications() {
+        return enabled && includes.isEmpty();
+    }
+
     /** Returns these settings, with a scope of all syncable ACLs if none is declared. */
     public AclSettings declaredOrAll() {
         return includes.isEmpty() ? new AclSettings(enabled, AclRule.list(ALL), excludes, intervalMs, writes) : this;
@@ -60,13 +66,8 @@ public record AclSettings(
 
     static AclSettings from(SettingsReader reader) {
         reader.get(MirrorSetting.ACLS_WIDER_ACCESS);
-        boolean enabled = reader.get(MirrorSetting.ACLS_ENABLED);
-        if (enabled) {
-            // It has no default: the operator declares the scope.
-            reader.require(MirrorSetting.ACLS_INCLUDE);
-        }
         return new AclSettings(
-                enabled,
+                reader.get(MirrorSetting.ACLS_ENABLED),
                 reader.get(MirrorSetting.ACLS_INCLUDE),
                 reader.get(MirrorSetting.ACLS_EXCLUDE),
                 reader.get(MirrorSetting.ACLS_INTERVAL),

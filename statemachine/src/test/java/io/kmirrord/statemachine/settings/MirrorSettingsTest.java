@@ -227,9 +227,9 @@ final class MirrorSettingsTest {
     }
 
     @Test
-    void aclSyncWithoutAScopeIsRejected() {
-        assertThatThrownBy(() -> acls(Map.of("acls.sync.enabled", "true")))
-                .hasMessageContaining("acls.include is missing; it has no default");
+    void aclSyncWithoutAScopeFollowsTheApplications() throws SettingsException {
+        assertThat(acls(Map.of("acls.sync.enabled", "true")).followsApplications())
+                .isTrue();
         assertThatThrownBy(() -> acls(Map.of("acls.sync.enabled", "yes")))
                 .hasMessageContaining("acls.sync.enabled: 'yes'; accepted: true, false");
     }

@@ -96,15 +96,17 @@ public final class Claims {
 
     /** Writes records, claims their topics, and creates those that were won. After a failure, the next job claims the same topics again. */
     Result write(List<StateRecord> records, Map<String, CreateTopic> requests) {
-        return write(records, requests, false);
+        return write(records, requests, false, StartAccess.NONE);
     }
 
     /** @param replaceEmpty whether the operator allowed a {@link TopicReplacement} */
-    Result write(List<StateRecord> records, Map<String, CreateTopic> requests, boolean replaceEmpty) {
+    Result write(
+            List<StateRecord> records, Map<String, CreateTopic> requests, boolean replaceEmpty, StartAccess access) {
         records.forEach(Claims::requireFit);
         // Before the write, after which the partitions of existing topics make a new mirror look like an old one.
         boolean followsDefaults = !requests.isEmpty()
                 && calls.state().readOwn(view -> RetentionConfigs.areFollowedBy(view, calls.mirror()));
+        access.restrictExisting();
         calls.state().write(records);
         if (requests.isEmpty()) {
             written.run();
@@ -118,6 +120,9 @@ public final class Claims {
         won.values().forEach(request -> all.add(TopicWrites.taken(request, followsDefaults, calls.nowMs())));
         calls.state().write(all);
         written.run();
+        // Every broker applies the metadata log in order, so none has the topic without its ACLs.
+        Map<String, String> unrestricted = access.restrict(won.keySet());
+        won.keySet().removeAll(unrestricted.keySet());
         Map<String, String> failed = TopicCreation.create(calls.parts().controller(), won.values());
         Map<String, Refusal> lost = new TreeMap<>(check.lost());
         if (replaceEmpty) {
@@ -130,7 +135,9 @@ public final class Claims {
                             .toList());
             won.keySet().removeAll(kept.keySet());
             lost.putAll(kept);
+            access.withdraw(kept.keySet());
         }
+        failed.putAll(unrestricted);
         Set<String> created = new TreeSet<>(won.keySet());
         created.removeAll(failed.keySet());
         created.forEach(retries::forget);

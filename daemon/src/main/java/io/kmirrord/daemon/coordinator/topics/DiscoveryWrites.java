@@ -165,6 +165,13 @@ record DiscoveryWrites(
         List<SourceTopic> all = new ArrayList<>(plan.start());
         all.removeIf(topic -> loops.containsKey(topic.name()));
         all.addAll(create);
+        StartAccess access = StartAccess.read(calls, facts, all, all);
+        Map<String, Refusal> open = new HashMap<>(access.rejections());
+        access.unknown()
+                .forEach((topic, why) ->
+                        open.put(topic, Refusal.about(RefusalCode.NOT_CREATED, topic, new Clauses(why, ""))));
+        open.forEach(notes::topic);
+        all.removeIf(topic -> open.containsKey(topic.name()));
         SourceConfigs configs =
                 SourceConfigs.read(calls, settings.configs(), all).withReplicas(calls, facts.definition());
         configs.failed()
@@ -203,14 +210,15 @@ record DiscoveryWrites(
             records.clear();
             started.clear();
         }
-        return retries.isEmpty() ? List.of() : write(records, retries, started);
+        return retries.isEmpty() ? List.of() : write(records, retries, started, access);
     }
 
-    private List<String> write(List<StateRecord> records, Map<String, CreateTopic> retries, List<String> started) {
+    private List<String> write(
+            List<StateRecord> records, Map<String, CreateTopic> retries, List<String> started, StartAccess access) {
         Claims.Result result;
         started.forEach(topic -> LOG.info("mirror {}: {} is new at the source and is claimed", calls.mirror(), topic));
         try {
-            result = claims.write(records, retries);
+            result = claims.write(records, retries, false, access);
         } catch (NoAnswerException e) {
             notWritten(e);
             return List.of();

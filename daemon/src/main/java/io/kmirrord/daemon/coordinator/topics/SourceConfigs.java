@@ -77,6 +77,15 @@ record SourceConfigs(
         return new SourceConfigs(configs, failed, notes.text(), Map.of());
     }
 
+    /** Returns these configs without the topics that cannot be created for another reason. */
+    SourceConfigs failing(Map<String, String> reasons) {
+        Map<String, Map<String, String>> left = new HashMap<>(configs);
+        left.keySet().removeAll(reasons.keySet());
+        Map<String, String> all = new HashMap<>(reasons);
+        all.putAll(failed);
+        return new SourceConfigs(left, all, retention, replicas);
+    }
+
     /** Adds the replication factors; blocks. A topic is delayed rather than created with too few replicas. */
     SourceConfigs withReplicas(MirrorCalls calls, RecordValue.Mirror definition) {
         if (configs.isEmpty() || !Editions.followsReplicationFactor(definition)) {

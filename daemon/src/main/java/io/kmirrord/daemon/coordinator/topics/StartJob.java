@@ -43,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.jspecify.annotations.Nullable;
@@ -197,7 +198,11 @@ public final class StartJob {
             throw new RefusedException(decision.refusal());
         }
         StartPlan plan = Objects.requireNonNull(decision.plan());
+        CompletableFuture<Boolean> secured = StartAccess.mayHaveAcls(calls);
         StartConsent consent = consent(start, plan, source, there);
+        StartAccess access = await(() -> secured)
+                ? StartAccess.require(calls, facts, plan, request.acceptWiderAccess() || start.begun(), start.ahead())
+                : StartAccess.NONE;
         Map<String, Map<Integer, Long>> chosen = ChosenStarts.read(calls, plan.start(), request.fromMs());
         Refusal loss = plan.start().isEmpty()
                 ? MovedTopics.nothingElse(facts, plan)
@@ -217,7 +222,7 @@ public final class StartJob {
             // This check runs last, because it is the only one with a lasting side effect.
             new ProducerIdJob(calls, nodes, request.expiresMs()).run(source.clusterId());
         }
-        return write(start, source, plan, consent, chosen, replaced);
+        return write(start, source, plan, consent, chosen, replaced, access);
     }
 
     /**
@@ -385,8 +390,9 @@ public final class StartJob {
             StartPlan plan,
             StartConsent consent,
             Map<String, Map<Integer, Long>> chosen,
-            Set<String> replaced) {
-        SourceConfigs configs = configs(start, plan);
+            Set<String> replaced,
+            StartAccess access) {
+        SourceConfigs configs = configs(start, plan).failing(access.unknown());
         StartReport report = report(start, plan, configs.failed());
         Map<String, CreateTopic> retries = new HashMap<>();
         for (SourceTopic topic : plan.create()) {
@@ -404,7 +410,7 @@ public final class StartJob {
                 consent,
                 chosen,
                 configs.failed().keySet());
-        Claims.Result result = claims.write(records, retries, start.request().replaceEmpty());
+        Claims.Result result = claims.write(records, retries, start.request().replaceEmpty(), access);
         result.lost().forEach((topic, refusal) -> report.lost(topic, refusal.text()));
         result.created().forEach(topic -> report.created(topic, null));
         result.failed().forEach(report::created);

@@ -8,6 +8,7 @@ import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.decision.EpochBlocks;
+import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.ConfigOrigins;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -89,8 +90,12 @@ final class TopicWrites {
     private static RecordValue.Mirror started(
             MirrorFacts facts, DaemonRequest.StartRequest request, @Nullable String clusterId, long atMs) {
         RecordValue.Mirror before = facts.definition();
+        Map<String, String> config = new TreeMap<>(before.config());
+        if (request.acceptWiderAccess()) {
+            config.put(AclSettings.WIDER_ACCESS, "true");
+        }
         return new RecordValue.Mirror(
-                before.config(),
+                config,
                 StartScope.union(before.includes(), request.includes()),
                 StartScope.union(before.excludes(), request.excludes()),
                 StartScope.started(facts, request),

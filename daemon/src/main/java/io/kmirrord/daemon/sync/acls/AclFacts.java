@@ -87,7 +87,7 @@ public record AclFacts(
         return view.mirror(mirror).map(definition -> {
             Map<RecordKey.AclSync, RecordValue.AclSync> own = present(view, mirror, definition);
             List<RecordKey> outdated = new ArrayList<>(view.aclSyncs(mirror).keySet());
-            outdated.removeAll(own.keySet());
+            outdated.removeIf(key -> ((RecordKey.AclSync) key).sinceGeneration() == definition.sinceGeneration());
             boolean mirroring =
                     view.topics(mirror).values().stream().anyMatch(desired -> desired.state() == Desired.MIRRORING);
             return new AclFacts(
@@ -111,7 +111,9 @@ public record AclFacts(
     private static Map<RecordKey.AclSync, RecordValue.AclSync> present(
             StateView view, String mirror, RecordValue.Mirror definition) {
         Map<RecordKey.AclSync, RecordValue.AclSync> records = view.aclSyncs(mirror);
-        records.keySet().removeIf(key -> key.sinceGeneration() != definition.sinceGeneration());
+        records.keySet()
+                .removeIf(key -> key.sinceGeneration() != definition.sinceGeneration()
+                        || key.resourceType().equals(RestrictionRecords.TYPE));
         return records;
     }
 

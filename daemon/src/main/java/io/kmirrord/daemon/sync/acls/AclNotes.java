@@ -3,6 +3,7 @@ package io.kmirrord.daemon.sync.acls;
 
 import io.kmirrord.daemon.source.profile.SourcePolicy;
 import io.kmirrord.statemachine.assessment.SyncReason;
+import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.Plural;
@@ -45,6 +46,22 @@ final class AclNotes {
                 SyncReason.WRITES_OTHER_TOPICS,
                 "would also allow writes to topics that are not mirrored, so acls.write.scope=mirrored does not add it:"
                         + " grant it on the mirror topics alone, or exclude it with acls.exclude");
+    }
+
+    static Skipped tooBroad(AclBinding acl) {
+        return acl(
+                acl,
+                SyncReason.TOO_BROAD,
+                "would also affect the daemons or other clients of the destination, so it is not synced: add a narrower"
+                        + " ACL on the source, add it manually, or exclude it with acls.exclude");
+    }
+
+    static Skipped recordFull(AclBinding acl) {
+        return acl(
+                acl,
+                SyncReason.RECORD_FULL,
+                "is not synced, because its resource has more ACLs than one state record can hold: kmirrord limits that record to "
+                        + RecordSize.MAX_BYTES + " bytes; add it manually, or exclude it with acls.exclude");
     }
 
     static Skipped vanished(AclBinding acl, String kept) {

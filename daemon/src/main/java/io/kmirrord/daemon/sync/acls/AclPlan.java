@@ -83,11 +83,7 @@ public record AclPlan(
             wanted.remove(acl);
             if (!situation.here().contains(acl)) {
                 missing.add(acl);
-                skipped.add(
-                        AclNotes.refused(
-                                acl,
-                                true,
-                                "its resource has more ACLs than one state record can hold; add it manually, or exclude it with acls.exclude"));
+                skipped.add(AclNotes.recordFull(acl));
             }
         }
         Set<AclBinding> limited = limited(wanted, missing, skipped);

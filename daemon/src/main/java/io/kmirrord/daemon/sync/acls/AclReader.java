@@ -7,14 +7,21 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statemachine.view.Releases;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statetopic.AclScope;
+import io.kmirrord.statetopic.ApplicationAcls;
+import io.kmirrord.statetopic.access.AclIndex;
+import io.kmirrord.statetopic.access.FollowedAcls;
+import io.kmirrord.statetopic.access.OwnPrincipals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.resource.ResourcePattern;
 
 /**
  * Compares the ACLs of a mirror's source with those of the destination and computes a plan, without side effects. Used at the start of a
@@ -55,13 +62,11 @@ public record AclReader(
     AclRound read() {
         AclFacts facts = facts();
         AclSettings settings = facts.settings();
-        return settings == null
-                ? AclRound.nothing(facts, List.of(), AclSides.NONE)
-                : compare(facts, settings.declaredOrAll());
+        return settings == null ? AclRound.nothing(facts, List.of(), AclSides.NONE) : compare(facts, settings);
     }
 
     private AclRound compare(AclFacts facts, AclSettings settings) {
-        AclScope scope = new AclScope(settings);
+        AclScope scope = new AclScope(settings.declaredOrAll());
         SourceAcls requested = source.get();
         AclAnswer there = await(requested.acls()::read);
         requireSource(facts, there);
@@ -74,8 +79,10 @@ public record AclReader(
             return AclRound.nothing(
                     facts, unreadable(there, here), new AclSides(null, there.refusal(), here.refusal()));
         }
+        FollowedAcls followed =
+                settings.followsApplications() ? followed(remote, local) : new FollowedAcls(remote, Set.of());
         AclSituation situation = new AclSituation(
-                remote,
+                followed.acls(),
                 local,
                 scope,
                 facts.memory(),
@@ -84,17 +91,58 @@ public record AclReader(
                 there.addressRanges(),
                 here.addressRanges(),
                 writeScope(settings));
-        AclPlan plan = VanishedAcls.delay(AclPlan.of(situation), situation, facts, state.nowMs());
+        AclPlan plan = VanishedAcls.delay(AclPlan.of(situation), situation, remote.isEmpty(), facts, state.nowMs());
         List<Skipped> users = plan.wanted().isEmpty()
                 ? List.of()
                 : AclUsers.notes(plan.wanted(), await(requested.acls()::users), await(destination::users));
-        return new AclRound(facts, plan, plan.skipped(), new AclSides(situation, null, null)).with(users);
+        return new AclRound(facts, plan, plan.skipped(), new AclSides(situation, null, null))
+                .with(users)
+                .with(followed.leftOut().stream()
+                        .filter(scope::means)
+                        .map(AclNotes::tooBroad)
+                        .toList());
+    }
+
+    private FollowedAcls followed(Set<AclBinding> remote, Set<AclBinding> local) {
+        WriteScope topics = topics();
+        return FollowedAcls.of(
+                new ApplicationAcls(stateTopic, progressTopic),
+                remote,
+                state.readOwn(view -> new TreeSet<>(view.topics(state.mirror()).keySet())),
+                new FollowedAcls.Destination(
+                        local, topics.others(), () -> await(destination::caller).allowsEveryone()));
+    }
+
+    /**
+     * Returns the ACLs of kmirrord's principals that must precede a plan's. Where everyone is allowed, the first ACL on a resource
+     * locks out all other principals.
+     */
+    List<AclBinding> own(AclRound round) {
+        AclIndex present =
+                new AclIndex(Objects.requireNonNull(round.sides().compared()).here());
+        List<ResourcePattern> first = round.plan().added().stream()
+                .map(AclBinding::pattern)
+                .distinct()
+                .filter(pattern -> present.covering(pattern).isEmpty())
+                .toList();
+        // The bridge of the previous release does not report the principal.
+        if (first.isEmpty() || !state.read(view -> Releases.isUpgraded(view, state.nowMs()))) {
+            return List.of();
+        }
+        AclCaller caller = await("the storage bridge did not report the daemons' principal", destination::caller);
+        OwnPrincipals principals = OwnPrincipals.of(present, stateTopic, progressTopic, caller.principal());
+        ApplicationAcls applications = new ApplicationAcls(stateTopic, progressTopic);
+        return first.stream()
+                .filter(_ -> caller.allowsEveryone())
+                .flatMap(pattern -> principals.on(pattern, applications.includesOurs(pattern)).stream())
+                .toList();
     }
 
     private WriteScope writeScope(AclSettings settings) {
-        if (settings.writes() == AclSettings.Writes.ALL) {
-            return WriteScope.UNRESTRICTED;
-        }
+        return settings.writes() == AclSettings.Writes.ALL ? WriteScope.UNRESTRICTED : topics();
+    }
+
+    private WriteScope topics() {
         // Listed first: a mirror claims a topic before it creates it.
         Set<String> listed = await(destination::topics);
         return WriteScope.of(state.read(view -> WriteScope.mirroredTopics(view, state.mirror())), listed, ownTopics());

@@ -56,6 +56,12 @@ record AclWrites(MirrorState state, ClusterAcls destination, AclReader reader) {
             return round.with(List.of(
                     AclNotes.notAlterable(Permission.ALTER_CLUSTER.onCluster().text() + " is missing")));
         }
+        // Never recorded, and so never removed.
+        Done own = new Done();
+        add(reader.own(round), own);
+        if (!own.refused.isEmpty()) {
+            return round.with(own.skipped);
+        }
         // Recorded before the change: after a crash, the next coordinator must know which ACLs are not the
         // destination's own.
         AclFacts recorded = record(round.facts(), plan.memory(), plan.vanished());

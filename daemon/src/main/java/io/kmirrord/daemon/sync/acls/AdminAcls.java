@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.acls;
 
+import io.kmirrord.bridge.wire.AccessQuery;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.DeleteAclsResult;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
@@ -22,7 +24,9 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
@@ -45,9 +49,10 @@ public record AdminAcls(Supplier<CompletableFuture<Admin>> admin) implements Clu
                                         made.describeAcls(AclBindingFilter.ANY).values()),
                                 acls -> new AclAnswer("", false, new HashSet<>(acls), null),
                                 refusal -> new AclAnswer("", false, null, refusal))
-                        .thenCombine(
-                                matchesRanges(made),
-                                (answer, ranges) -> new AclAnswer("", ranges, answer.acls(), answer.refusal()))
+                        .thenCompose(answer -> answer.acls() == null
+                                ? CompletableFuture.completedFuture(answer)
+                                : matchesRanges(made)
+                                        .thenApply(ranges -> new AclAnswer("", ranges, answer.acls(), null)))
                         // Read after the ACLs, so that a response does not count if the cluster has changed in the
                         // meantime.
                         .thenCompose(
@@ -79,6 +84,24 @@ public record AdminAcls(Supplier<CompletableFuture<Admin>> admin) implements Clu
     @Override
     public CompletableFuture<Set<String>> topics() {
         return admin.get().thenCompose(made -> Answers.future(made.listTopics().names()));
+    }
+
+    @Override
+    public CompletableFuture<AclCaller> caller() {
+        ConfigResource query = new ConfigResource(ConfigResource.Type.TOPIC, AccessQuery.RESOURCE);
+        return admin.get()
+                .thenCompose(made ->
+                        Answers.future(made.describeConfigs(List.of(query)).all()))
+                .thenApply(all -> {
+                    Config config = all.get(query);
+                    if (config == null || config.get(AccessQuery.ALLOW_EVERYONE) == null) {
+                        throw new ClusterAuthorizationException("the principal may not describe the cluster");
+                    }
+                    return new AclCaller(
+                            config.get(AccessQuery.PRINCIPAL).value(),
+                            Boolean.parseBoolean(
+                                    config.get(AccessQuery.ALLOW_EVERYONE).value()));
+                });
     }
 
     @Override

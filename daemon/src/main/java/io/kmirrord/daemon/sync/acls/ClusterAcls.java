@@ -19,6 +19,9 @@ public interface ClusterAcls {
     /** Requests the names of the topics that our principal may describe. */
     CompletableFuture<Set<String>> topics();
 
+    /** Requests what only a storage bridge reports. Fails with Kafka's own error without a bridge, or if the ACLs may not be read. */
+    CompletableFuture<AclCaller> caller();
+
     /** Checks whether ACLs may be changed; true if the cluster does not report it. */
     CompletableFuture<Boolean> mayAlter();
 

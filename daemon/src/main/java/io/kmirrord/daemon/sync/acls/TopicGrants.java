@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.acls;
 
+import io.kmirrord.statetopic.access.FollowedAcls;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -32,14 +32,7 @@ public final class TopicGrants {
 
     /** Returns the topics that a pattern matches; none for a pattern of another resource type. */
     public static NavigableSet<String> matching(ResourcePattern pattern, NavigableSet<String> topics) {
-        String name = pattern.name();
-        if (pattern.resourceType() != ResourceType.TOPIC) {
-            return Collections.emptyNavigableSet();
-        }
-        if (pattern.patternType() == PatternType.PREFIXED) {
-            return topics.subSet(name, true, name + Character.MAX_VALUE, true);
-        }
-        return name.equals(ANY) ? topics : topics.subSet(name, true, name, true);
+        return FollowedAcls.matching(pattern, topics);
     }
 
     /** Returns the topics for which an ALLOW of another cluster grants more than this cluster does, in order. */

@@ -18,15 +18,19 @@ import org.apache.kafka.common.acl.AclBinding;
 final class VanishedAcls {
     private VanishedAcls() {}
 
-    /** Returns the plan without the removals that must wait, which it reports instead. */
-    static AclPlan delay(AclPlan plan, AclSituation situation, AclFacts facts, long nowMs) {
+    /**
+     * Returns the plan without the removals that must wait, which it reports instead.
+     *
+     * @param noneLeft whether the source has no ACL at all, whatever the sync selects
+     */
+    static AclPlan delay(AclPlan plan, AclSituation situation, boolean noneLeft, AclFacts facts, long nowMs) {
         Set<AclBinding> gone = new HashSet<>(plan.removed());
         gone.removeIf(
                 acl -> situation.source().contains(acl) || !situation.scope().means(acl));
         Map<AclBinding, Long> vanished = AclRecords.vanished(facts.records());
         vanished.keySet().retainAll(gone);
         gone.removeAll(vanished.keySet());
-        if (isMass(gone, plan, situation)) {
+        if (isMass(gone, plan, noneLeft)) {
             gone.forEach(acl -> vanished.put(acl, nowMs));
         }
         Set<AclBinding> removed = new HashSet<>(plan.removed());
@@ -40,8 +44,8 @@ final class VanishedAcls {
         return new AclPlan(plan.wanted(), plan.added(), removed, plan.setBack(), plan.memory(), skipped, vanished);
     }
 
-    private static boolean isMass(Set<AclBinding> gone, AclPlan plan, AclSituation situation) {
-        if (situation.source().isEmpty()) {
+    private static boolean isMass(Set<AclBinding> gone, AclPlan plan, boolean noneLeft) {
+        if (noneLeft) {
             return RemovalDelay.isMass(gone.size(), gone.size());
         }
         Set<String> intact = principals(plan.wanted());

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class AclComparison {
     /** ACLs that are effective on the source, and that clients will lack on the destination. */
     private static final Set<String> LACKING =
-            Set.of(SyncReason.ADDRESS_RANGE.name(), SyncReason.LIMITED_AT_SOURCE.name());
+            Set.of(SyncReason.ADDRESS_RANGE.name(), SyncReason.LIMITED_AT_SOURCE.name(), SyncReason.RECORD_FULL.name());
 
     private AclComparison() {}
 
@@ -51,10 +51,19 @@ public final class AclComparison {
         TopicGrants grants = new TopicGrants(compared.here());
         Map<String, String> blocked = new HashMap<>();
         round.plan().skipped().forEach(one -> blocked.put(one.name(), one.reason()));
+        // Without rules, the operator has chosen no omission except those of acls.exclude.
+        boolean follows = Optional.ofNullable(round.facts().settings())
+                .filter(AclSettings::followsApplications)
+                .isPresent();
+        round.skipped().stream()
+                .filter(one -> SyncReason.TOO_BROAD.is(one.reason()))
+                .forEach(one -> found.add(Difference.of(
+                        Subject.ACLS, one.name(), "set", null, "never synced (" + one.reason() + ")", false)));
         for (AclBinding acl : AclTexts.sorted(inScope(compared, compared.source(), compared.here()))) {
             boolean added = round.plan().added().contains(acl);
             String reason = blocked.getOrDefault(AclTexts.of(acl), "");
             boolean lacking = LACKING.contains(reason)
+                    || (follows && !SyncReason.WITHOUT_EFFECT.is(reason))
                     || (reason.equals(SyncReason.WRITES_OTHER_TOPICS.name())
                             && !grants.lacking(acl, compared.writes().mirrored())
                                     .isEmpty());

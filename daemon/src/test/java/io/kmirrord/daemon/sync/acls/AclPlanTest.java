@@ -390,7 +390,8 @@ final class AclPlanTest {
         assertThat(plan.skipped().size())
                 .isPositive()
                 .isEqualTo(source.size() - plan.added().size());
-        assertThat(plan.skipped().get(0).text()).contains("more ACLs than one state record can hold");
+        assertThat(plan.skipped().get(0).text()).contains("more ACLs than one state record can hold", "900000 bytes");
+        assertThat(plan.skipped().get(0).reason()).isEqualTo("RECORD_FULL");
         Map<AclBinding, Long> delayed = new HashMap<>();
         plan.memory().forEach(acl -> delayed.put(acl, 1_800_000_000_000L));
         assertThat(AclRecords.changes("m", 1, Map.of(), plan.memory(), delayed, 0).stream()
