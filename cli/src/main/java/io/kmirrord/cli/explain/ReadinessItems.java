@@ -39,7 +39,7 @@ final class ReadinessItems {
                         .with(Fact.MANUAL, "docs/deploy/security.md"),
                 item(
                         Precaution.TOPICS,
-                        "a synced group also reads a topic that no mirror of that source has, and that this mirror does not exclude",
+                        "a synced group also reads a topic that no mirror of that source has, and that this mirror does not exclude. The item is unknown while the source hides topics from the mirror's principal",
                         "start the topic, or exclude it with `mirrorctl config MIRROR --add-exclude TOPIC`"),
                 item(
                                 Precaution.CONFIGS,
@@ -78,7 +78,7 @@ final class ReadinessItems {
                         "create it. Users are not synced, so repeat every change on both clusters"),
                 item(
                                 Precaution.BROKER_SETTINGS,
-                                "a broker config or feature of the destination could reject an application that the source accepts",
+                                "a broker config or feature of the destination could reject an application that the source accepts, or Kafka's internal topics on the destination lack replicas",
                                 "change it on the destination, which usually needs a restart. If that would weaken the destination, adapt the applications, and dismiss that key as broker-settings:KEY")
                         .with(Fact.MANUAL, "docs/reference/broker-settings.md"));
     }
@@ -104,7 +104,7 @@ final class ReadinessItems {
         return List.of(
                 item(
                         Precaution.FAILBACK,
-                        "the source has no state topic, or one of its running brokers has no working daemon and bridge",
+                        "the source has no state topic, or one of its running brokers has no working daemon and bridge, or a running bridge does not allow a mirrored topic",
                         "install kmirrord on the source too, with a source profile for the destination. The item stays open until `mirrorctl --cluster DESTINATION plan switchover MIRROR --prepare` has created the source's state topic"),
                 item(
                                 Precaution.SWITCHOVER,

@@ -2,6 +2,7 @@
 package io.kmirrord.cli.setup;
 
 import io.kmirrord.statemachine.permission.Grant;
+import io.kmirrord.statemachine.permission.Operation;
 import io.kmirrord.statemachine.permission.Resource;
 import io.kmirrord.statemachine.permission.Scope;
 import io.kmirrord.statemachine.permission.Target;
@@ -69,7 +70,10 @@ record OpenResources(Map<Resource, String> closed, List<Resource> own) {
         List<Grant> safe = new ArrayList<>();
         for (Grant grant : grants) {
             if (isOpen(grant.resource())) {
-                Stream.concat(closed.keySet().stream(), own.stream().filter(part -> part.type() == Resource.Type.TOPIC))
+                // No role needs only DESCRIBE on our own topics, so that is no reason to close one.
+                boolean describes = grant.operations().equals(Set.of(Operation.DESCRIBE));
+                Stream<Resource> ours = own.stream().filter(part -> part.type() == Resource.Type.TOPIC && !describes);
+                Stream.concat(closed.keySet().stream(), ours)
                         .filter(grant.resource()::covers)
                         .forEach(part -> safe.add(new Grant(part, grant.operations())));
             } else {

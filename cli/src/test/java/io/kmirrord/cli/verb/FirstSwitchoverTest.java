@@ -11,9 +11,11 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Rehearsal;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,6 +94,40 @@ final class FirstSwitchoverTest {
             assertThat(run(ExitCode.REFUSED, line)).contains(CliError.NO_SWITCHOVER.number(), "group billing");
         }
         assertThat(west.createAsked()).isFalse();
+    }
+
+    @Test
+    void aTopicThatARunningBridgeOfTheSourceDoesNotAllowIsRejectedBeforeTheHold() {
+        Surveys.coordinate(west);
+        west.brokers = Set.of(1);
+        respond(west, true, "ok");
+        BridgeCondition bridge = new BridgeCondition("0.8.0", List.of(), List.of(), Map.of(), List.of("pay*"));
+        west.state.seed(new StateRecord(
+                new RecordKey.Heartbeat(9),
+                new RecordValue.Heartbeat(
+                        1,
+                        "h",
+                        "0.8.0",
+                        true,
+                        FakeCluster.NOW_MS - 2_000,
+                        "",
+                        null,
+                        List.of(),
+                        Map.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Rehearsal.NONE,
+                        bridge,
+                        -1)));
+
+        for (String line : List.of("plan switchover west --prepare", "switchover west --yes")) {
+            assertThat(run(ExitCode.REFUSED, line)).contains("node 9 on west does not allow orders", "topics.allowed");
+        }
+        assertThat(west.state.written())
+                .extracting(StateRecord::value)
+                .noneMatch(value -> value instanceof DaemonRequest.HoldRequest hold
+                        && !hold.topicIds().isEmpty());
     }
 
     @Test

@@ -21,6 +21,8 @@ public final class FakeBrokers implements ClusterBrokers {
             Map.of("transaction.max.timeout.ms", new BrokerConfig("900000", false, BrokerConfig.Origin.DEFAULT)));
     private final Map<String, FeatureLevel> features = new HashMap<>();
     private final Map<String, GroupFeature> groups = new HashMap<>();
+    private final Map<String, Integer> replicas = new HashMap<>();
+    private Predicate<String> hidden = _ -> false;
 
     private List<String> unlisted = List.of();
 
@@ -59,6 +61,26 @@ public final class FakeBrokers implements ClusterBrokers {
             return CompletableFuture.completedFuture(
                     ids.stream().collect(Collectors.toMap(id -> id, id -> Map.copyOf(configs))));
         }
+    }
+
+    /** Denies DESCRIBE on the selected topic names. */
+    public synchronized void hide(Predicate<String> topics) {
+        hidden = topics;
+    }
+
+    /** Sets the replicas of a topic's partitions on the running brokers. */
+    public synchronized void replicas(String topic, int count) {
+        replicas.put(topic, count);
+    }
+
+    @Override
+    public synchronized CompletableFuture<Set<String>> hiddenTopics(Set<String> names) {
+        return CompletableFuture.completedFuture(names.stream().filter(hidden).collect(Collectors.toSet()));
+    }
+
+    @Override
+    public synchronized CompletableFuture<Map<String, Integer>> runningReplicas(Set<String> topics) {
+        return CompletableFuture.completedFuture(Map.copyOf(replicas));
     }
 
     @Override

@@ -285,6 +285,7 @@ final class GeneratedGrantsIT {
     @Order(6)
     void theGrantsOfARejectedStartAFailedPartitionAndAVerificationWorkAsPrinted() throws Exception {
         String topic = "payments";
+        change(west, false, SiteAcls.bindings(MIRROR, List.of(Permission.DESCRIBE_ALL_TOPICS.on("*"))));
         change(east, true, SiteAcls.bindings(DAEMONS, List.of(Permission.onTopic(Role.DAEMON, topic))));
         change(east, true, SiteAcls.bindings(OPERATOR, List.of(Permission.onTopic(Role.OPERATOR, topic))));
         Records.create(west.cluster(), topic, 1, 1);

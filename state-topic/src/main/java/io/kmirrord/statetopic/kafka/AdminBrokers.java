@@ -7,6 +7,7 @@ import io.kmirrord.statemachine.brokers.GroupFeature;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,11 +26,14 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListGroupsResult;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.slf4j.Logger;
@@ -65,6 +69,41 @@ public record AdminBrokers(Supplier<CompletableFuture<Admin>> admin) implements 
                 Objects.requireNonNullElse(entry.value(), ""),
                 entry.isSensitive() && origin != BrokerConfig.Origin.DEFAULT,
                 origin);
+    }
+
+    @Override
+    public CompletableFuture<Set<String>> hiddenTopics(Set<String> names) {
+        return admin.get()
+                .thenCompose(client -> Topics.describeEach(client, names, new DescribeTopicsOptions()))
+                .thenApply(described -> {
+                    for (Throwable problem : described.failed().values()) {
+                        if (!(problem instanceof AuthorizationException)) {
+                            throw new CompletionException(problem);
+                        }
+                    }
+                    return Set.copyOf(described.failed().keySet());
+                });
+    }
+
+    @Override
+    public CompletableFuture<Map<String, Integer>> runningReplicas(Set<String> topics) {
+        return admin.get()
+                .thenCompose(client -> Answers.future(client.describeCluster().nodes())
+                        .thenCompose(nodes -> Answers.future(client.describeLogDirs(
+                                        nodes.stream().map(Node::id).toList(),
+                                        new DescribeLogDirsOptions().timeoutMs(BROKER_TIMEOUT_MS))
+                                .allDescriptions())))
+                .thenApply(brokers -> {
+                    Map<TopicPartition, Integer> replicas = new HashMap<>();
+                    brokers.values().stream()
+                            .flatMap(dirs -> dirs.values().stream())
+                            .flatMap(dir -> dir.replicaInfos().entrySet().stream())
+                            .filter(replica -> topics.contains(replica.getKey().topic())
+                                    && !replica.getValue().isFuture())
+                            .forEach(replica -> replicas.merge(replica.getKey(), 1, Integer::sum));
+                    return replicas.entrySet().stream()
+                            .collect(Collectors.toMap(one -> one.getKey().topic(), Map.Entry::getValue, Math::min));
+                });
     }
 
     @Override

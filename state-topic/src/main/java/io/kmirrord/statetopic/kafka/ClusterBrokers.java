@@ -18,6 +18,15 @@ public interface ClusterBrokers {
     /** Requests the configs of the running brokers, by broker id. Omits a broker that fails, unless all do. Needs DESCRIBE_CONFIGS on the cluster. */
     CompletableFuture<Map<Integer, Map<String, BrokerConfig>>> configs();
 
+    /** Requests those of some topic names, which need not exist, that the principal may not describe. */
+    CompletableFuture<Set<String>> hiddenTopics(Set<String> names);
+
+    /**
+     * Requests the fewest replicas that a partition of each topic has on the running brokers; a topic without any is omitted. Needs
+     * DESCRIBE on the cluster, and no permission on the topics. Fails if any broker does, whose replicas would be missing.
+     */
+    CompletableFuture<Map<String, Integer>> runningReplicas(Set<String> topics);
+
     /** Requests the supported features, by name. */
     CompletableFuture<Map<String, FeatureLevel>> features();
 

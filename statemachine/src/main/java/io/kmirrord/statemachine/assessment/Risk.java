@@ -69,6 +69,10 @@ public enum Risk {
             Status.OPEN,
             "these SCRAM users could not authenticate",
             "create each with its password in the shell variable PASSWORD, or list those that do not move in users.exclude"),
+    WEAK_INTERNAL_TOPICS(
+            Status.OPEN,
+            "groups or transactions could fail on the destination, because Kafka's internal topics lack replicas",
+            "follow each step, or add broker-settings:KEY to check.dismissed to accept it"),
     BROKERS_DIFFER(
             Status.OPEN,
             "applications could fail, because the destination's brokers have other settings",
@@ -94,6 +98,10 @@ public enum Risk {
             Status.OPEN,
             "source brokers have no working daemon, so the source cannot mirror this cluster",
             "install or start the storage bridge and the daemon on these brokers"),
+    SOURCE_BRIDGES_REJECT(
+            Status.OPEN,
+            "storage bridges of the source do not allow these topics, so the source cannot mirror them back",
+            "add them to topics.allowed on these nodes, upgrade a bridge before 0.8.0, and restart the nodes one at a time"),
     RENAMED_TOPICS(
             Status.OPEN,
             "running clients cannot move, because a prefix renames the topics",
@@ -118,6 +126,14 @@ public enum Risk {
             Status.OPEN,
             "no drill is recorded, so the applications are untested on this cluster",
             "run `mirrorctl failover MIRROR --drill --topics TOPIC`, test, and run `mirrorctl end-drill MIRROR --topics TOPIC`"),
+    HIDDEN_TOPICS(
+            Status.UNKNOWN,
+            "the source hides topics from the mirror, which synced applications may need",
+            "grant DESCRIBE on them, which gives no access to records, or dismiss this item"),
+    SOURCE_BRIDGES_UNKNOWN(
+            Status.UNKNOWN,
+            "storage bridges of the source have not reported which topics they allow",
+            "upgrade them and their daemons, or compare their topics.allowed yourself and dismiss this item"),
     ACLS_NOT_COMPARABLE(
             Status.UNKNOWN,
             "the source's ACLs do not show what applications need on the destination",

@@ -68,6 +68,7 @@ final class AddedComponents {
             new Added(RecordValue.Heartbeat.class, "salvageRoom", -1),
             new Added(HeldTopics.class, "failover", false),
             new Added(BridgeCondition.class, "version", ""),
+            new Added(BridgeCondition.class, "allowedTopics", List.of()),
             new Added(Coordinated.class, "pointAgeMs", -1),
             new Added(Coordinated.class, "readiness", ReadinessSummary.NONE),
             new Added(Memory.class, "gaps", Gaps.NONE),

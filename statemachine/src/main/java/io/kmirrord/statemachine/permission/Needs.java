@@ -90,8 +90,12 @@ public record Needs(Role role, Scope scope, String mirror, Collection<String> to
     }
 
     private static Grant test(Permission permission, Resource resource) {
-        return permission.on(
-                resource.isWildcard() ? INVENTED : resource.prefixed() ? resource.name() + INVENTED : resource.name());
+        return permission.on(nameIn(resource));
+    }
+
+    /** Returns a name that only a resource pattern, or a wider one, is likely to match. */
+    public static String nameIn(Resource resource) {
+        return resource.isWildcard() ? INVENTED : resource.prefixed() ? resource.name() + INVENTED : resource.name();
     }
 
     private List<Grant> existing(Permission permission, Resource resource) {

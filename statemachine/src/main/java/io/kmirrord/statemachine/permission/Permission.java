@@ -94,6 +94,10 @@ public enum Permission {
             new Use(OPERATOR, BASIC, "leaders, topic ids and offsets"),
             new Use(VIEWER, BASIC, "leaders"),
             new Use(CALLER, ON_DEMAND, "seeing and naming a topic")),
+    DESCRIBE_ALL_TOPICS(
+            Operation.DESCRIBE,
+            Target.ALL_TOPICS,
+            new Use(MIRROR, SAFEGUARDS, "finding the topics of synced applications that no mirror has")),
     ALTER_TOPIC_CONFIGS(
             Operation.ALTER_CONFIGS,
             Target.TOPICS,

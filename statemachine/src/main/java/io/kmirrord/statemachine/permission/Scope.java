@@ -53,7 +53,7 @@ public record Scope(
             case RECOVERED_TOPICS ->
                 covering(type, topics).stream().map(Scope::recovered).toList();
             case GROUPS -> covering(type, groups);
-            case ALL_GROUPS, ALL_TRANSACTIONS -> List.of(Resource.literal(type, Resource.WILDCARD));
+            case ALL_TOPICS, ALL_GROUPS, ALL_TRANSACTIONS -> List.of(Resource.literal(type, Resource.WILDCARD));
             case OFFSETS_LOG -> List.of(Resource.literal(type, "__consumer_offsets"));
             case TRANSACTION_LOG -> List.of(Resource.literal(type, "__transaction_state"));
             case CLUSTER -> List.of(Resource.CLUSTER);

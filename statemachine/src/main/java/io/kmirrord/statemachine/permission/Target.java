@@ -13,6 +13,7 @@ public enum Target {
     MIRROR_ACL(Resource.Type.TOPIC),
     /** The topics that are mirrored. */
     TOPICS(Resource.Type.TOPIC),
+    ALL_TOPICS(Resource.Type.TOPIC),
     /** The topics that {@code salvage replay} creates. */
     RECOVERED_TOPICS(Resource.Type.TOPIC),
     /** The groups that are synced. */

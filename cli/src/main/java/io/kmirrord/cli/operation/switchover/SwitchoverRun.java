@@ -264,6 +264,7 @@ public final class SwitchoverRun {
         }
         // Only a new hold needs every daemon. After the commit, a dead one must not keep the destination closed.
         requests.read(Quorum.ALL, change.timeout());
+        requests.requireAllowed(plan.open().keySet());
         checks.requireCoordinator();
         Optional<Report> failed = pair.peer()
                 .change(source -> new Reversal(call.notingOn(pair.peer().name()), VERB, change, source, plan.reverse())

@@ -6,7 +6,9 @@ import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.statemachine.view.BridgeCondition;
+import io.kmirrord.statemachine.view.Releases;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +22,7 @@ final class BridgeWatch {
     private final EventQueue queue;
     private final BridgeClient bridge;
     private volatile Response.BridgeState state = Response.BridgeState.UNKNOWN;
+    private List<String> allowedTopics = List.of();
     private boolean polling;
     private boolean warned;
 
@@ -33,11 +36,20 @@ final class BridgeWatch {
     }
 
     /** Sends a request, unless one is in flight. */
-    void poll(boolean linked) {
+    void poll(boolean linked, String version) {
         if (!linked) {
             state = Response.BridgeState.UNKNOWN;
+            allowedTopics = List.of();
         } else if (!polling) {
             polling = true;
+            if (Releases.isBefore(version, "0.8.0")) {
+                allowedTopics = List.of();
+            } else {
+                // The other request reports a failure, which affects both.
+                queue.then(
+                        bridge.send(new Request.DescribeAllowedTopics(), Response.AllowedTopics.class),
+                        (result, _) -> allowedTopics = result == null ? List.of() : result.patterns());
+            }
             queue.then(bridge.send(REQUEST, Response.BridgeState.class), (result, problem) -> {
                 polling = false;
                 state = result == null ? Response.BridgeState.UNKNOWN : result;
@@ -51,8 +63,12 @@ final class BridgeWatch {
         }
     }
 
+    BridgeCondition condition(String version) {
+        return condition(version, state, allowedTopics);
+    }
+
     /** Returns the part of a state that the heartbeat carries. Pure. */
-    static BridgeCondition condition(String version, Response.BridgeState state) {
+    static BridgeCondition condition(String version, Response.BridgeState state, List<String> allowedTopics) {
         return new BridgeCondition(
                 version,
                 state.hooks().stream()
@@ -62,6 +78,7 @@ final class BridgeWatch {
                 state.unavailable(),
                 state.logDirs().stream()
                         .filter(Response.LogDir::low)
-                        .collect(Collectors.toMap(Response.LogDir::path, Response.LogDir::floorBytes, Math::max)));
+                        .collect(Collectors.toMap(Response.LogDir::path, Response.LogDir::floorBytes, Math::max)),
+                allowedTopics);
     }
 }

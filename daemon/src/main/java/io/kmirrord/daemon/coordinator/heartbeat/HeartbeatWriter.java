@@ -239,9 +239,9 @@ public final class HeartbeatWriter {
                         || !reported.equals(forgotten.get())
                         || !held.equals(holds.get())
                         || !clients.equals(moved.get())
-                        || !condition.equals(BridgeWatch.condition(bridgeVersion, watch.state()))
+                        || !condition.equals(watch.condition(bridgeVersion))
                         || !rehearsed.equals(rehearsal.get()))) {
-            watch.poll(hello != null && hello.adapter() != null);
+            watch.poll(hello != null && hello.adapter() != null, bridgeVersion);
             write(now, time);
         }
         queue.schedule(this::check, CHECK_EVERY);
@@ -282,7 +282,7 @@ public final class HeartbeatWriter {
         held = holds.get();
         clients = moved.get();
         rehearsed = rehearsal.get();
-        condition = BridgeWatch.condition(bridgeVersion, watch.state());
+        condition = watch.condition(bridgeVersion);
         lastMs = time;
         beat = Math.max(beat + 1, time);
         writing = true;

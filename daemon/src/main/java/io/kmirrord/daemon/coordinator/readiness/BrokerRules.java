@@ -23,7 +23,19 @@ import java.util.stream.Collectors;
 
 /** Finds the broker configs and features that the source's applications could depend on, and the destination lacks. Blocks. */
 record BrokerRules(Reads reads) {
+    /** The internal topics come first, because they need no source, and affect every application. */
     ReadinessItem settings() {
+        ReadinessItem internal;
+        try {
+            internal = new InternalTopics(reads).item();
+        } catch (MissingEvidenceException e) {
+            ReadinessItem others = differences();
+            return others.risk() == Risk.NONE ? e.item() : others;
+        }
+        return internal.risk() == Risk.NONE ? differences() : internal;
+    }
+
+    private ReadinessItem differences() {
         Map<Integer, Map<String, BrokerConfig>> source = reads.source(
                 Reads.Permission.CLUSTER_CONFIGS, admin -> admin.brokers().configs());
         Map<Integer, Map<String, BrokerConfig>> running = new TreeMap<>(reads.brokers());

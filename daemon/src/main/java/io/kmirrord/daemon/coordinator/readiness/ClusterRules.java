@@ -7,11 +7,14 @@ import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.brokers.BrokerConfig;
+import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -45,13 +48,37 @@ record ClusterRules(Reads reads) {
                             ? Risk.NO_SOURCE_STATE_WITH_PREFIX
                             : Risk.NO_SOURCE_STATE);
         }
-        return ReadinessItem.ifAny(
-                Risk.SOURCE_DAEMONS_DOWN,
-                List.of(),
-                reads.sourceMetadata().brokers().keySet().stream()
-                        .filter(broker -> !isWorking(site.get().heartbeats().get(broker)))
-                        .map(broker -> "broker " + broker)
-                        .toList());
+        List<String> down = reads.sourceMetadata().brokers().keySet().stream()
+                .filter(broker -> !isWorking(site.get().heartbeats().get(broker)))
+                .map(broker -> "broker " + broker)
+                .toList();
+        return down.isEmpty() ? allowedBy(site.get()) : ReadinessItem.of(Risk.SOURCE_DAEMONS_DOWN, List.of(), down);
+    }
+
+    /** The running bridges decide, because a changed file takes effect only with a restart. */
+    private ReadinessItem allowedBy(SourceSite site) {
+        TopicNames names = reads.facts.settings().topicNames();
+        Map<String, String> bySourceName = new HashMap<>();
+        reads.facts
+                .running()
+                .forEach(topic -> bySourceName.put(names.source(topic).orElse(topic), topic));
+        Set<String> rejected = new TreeSet<>();
+        List<String> rejecting = new ArrayList<>();
+        List<String> unknown = new ArrayList<>();
+        site.heartbeats().forEach((node, heartbeat) -> {
+            if (isWorking(heartbeat)) {
+                List<String> topics = heartbeat.bridge().rejected(bySourceName.keySet());
+                topics.forEach(topic -> rejected.add(bySourceName.getOrDefault(topic, topic)));
+                if (!topics.isEmpty()) {
+                    rejecting.add("node " + node);
+                } else if (heartbeat.bridge().allowedTopics().isEmpty()) {
+                    unknown.add("node " + node);
+                }
+            }
+        });
+        return rejected.isEmpty()
+                ? ReadinessItem.ifAny(Risk.SOURCE_BRIDGES_UNKNOWN, List.of(), unknown)
+                : ReadinessItem.of(Risk.SOURCE_BRIDGES_REJECT, rejected, rejecting);
     }
 
     private boolean isWorking(RecordValue.@Nullable Heartbeat heartbeat) {

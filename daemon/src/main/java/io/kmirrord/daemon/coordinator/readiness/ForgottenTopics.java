@@ -5,7 +5,12 @@ import io.kmirrord.daemon.sync.groups.GroupList;
 import io.kmirrord.daemon.sync.groups.GroupOffsets;
 import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
+import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
 import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.permission.Grant;
+import io.kmirrord.statemachine.permission.Needs;
+import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.statemachine.permission.Resource;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -17,10 +22,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** Finds the source topics that the mirror's consumers also read, and that it does not exclude and no mirror has. Thread-safe; blocks. */
 record ForgottenTopics(Reads reads) {
@@ -59,7 +68,50 @@ record ForgottenTopics(Reads reads) {
                     ? reads.denied(ReadinessItem.Place.SOURCE, Reads.Permission.GROUPS)
                     : reads.failed(ReadinessItem.Place.SOURCE, listed.problems() + " " + offsets.failed());
         }
-        return ReadinessItem.ifAny(Risk.FORGOTTEN_TOPICS, topics, readers);
+        return topics.isEmpty() && !synced.isEmpty()
+                ? hidden()
+                : ReadinessItem.ifAny(Risk.FORGOTTEN_TOPICS, topics, readers);
+    }
+
+    /**
+     * Kafka omits a topic that the principal may not describe from every list, without an error. Under
+     * {@code allow.everyone.if.no.acl.found} only the topics with an ACL are hidden, and a grant on all topics would lock out the
+     * clients of the others.
+     */
+    private ReadinessItem hidden() {
+        List<Resource> hidden = hiddenAmong(Stream.of(Resource.literal(Resource.Type.TOPIC, Resource.WILDCARD)));
+        if (hidden.isEmpty()) {
+            hidden = hiddenAmong(Reads.optional(() -> reads.acls(Place.SOURCE)).flatMap(acls -> acls).stream()
+                    .flatMap(Set::stream)
+                    .map(AclBinding::pattern)
+                    .filter(pattern ->
+                            pattern.resourceType() == ResourceType.TOPIC && !Names.isInternal(pattern.name()))
+                    .map(pattern -> new Resource(
+                            Resource.Type.TOPIC, pattern.name(), pattern.patternType() == PatternType.PREFIXED)));
+        }
+        List<Grant> grants =
+                hidden.stream().map(Permission.DESCRIBE_ALL_TOPICS::on).toList();
+        return ReadinessItem.ifAny(
+                        Risk.HIDDEN_TOPICS,
+                        List.of(),
+                        grants.stream().map(Grant::text).toList())
+                .resolvedBy(
+                        reads.principal(Place.SOURCE).stream()
+                                .flatMap(name -> grants.stream()
+                                        .map(grant -> ToolCommands.grant(Place.SOURCE, name, List.of(grant))))
+                                .toList(),
+                        Map.of());
+    }
+
+    private List<Resource> hiddenAmong(Stream<Resource> patterns) {
+        Map<String, Resource> byName = new TreeMap<>();
+        patterns.forEach(pattern -> byName.put(Needs.nameIn(pattern), pattern));
+        byName.keySet().removeIf(name -> !Names.isTopic(name));
+        reads.sourceMetadata().topics().forEach(topic -> byName.remove(String.valueOf(topic.name())));
+        byName.keySet()
+                .retainAll(reads.source(
+                        Reads.Permission.TOPICS, admin -> admin.brokers().hiddenTopics(Set.copyOf(byName.keySet()))));
+        return List.copyOf(byName.values());
     }
 
     /** Returns a test of names as this mirror would give them. Other mirrors can have other prefixes, so the source's name connects them. */

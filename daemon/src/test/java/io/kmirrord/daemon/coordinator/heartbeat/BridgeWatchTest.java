@@ -23,7 +23,7 @@ final class BridgeWatchTest {
                 List.of(),
                 List.of(new Response.LogDir("/full", 9, 10, true), new Response.LogDir("/ample", 99, 10, false)));
 
-        BridgeCondition condition = BridgeWatch.condition("1.0", state);
+        BridgeCondition condition = BridgeWatch.condition("1.0", state, List.of());
 
         assertThat(condition).isEqualTo(new BridgeCondition("1.0", List.of("APPEND"), List.of(), Map.of("/full", 10L)));
         assertThat(new NodeReports(Map.of(2, BridgeCondition.NONE, 3, condition), new Rehearsals("west", Map.of()))

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
-import io.kmirrord.daemon.coordinator.job.SourceSite;
 import io.kmirrord.daemon.fake.FakeAcls;
 import io.kmirrord.daemon.fake.FakeAdmin;
 import io.kmirrord.daemon.sync.acls.AclRefusal;
@@ -318,24 +317,6 @@ final class ReadinessJobTest {
                         .others()
                         .names())
                 .containsExactly("broker 3");
-    }
-
-    @Test
-    void aFailbackNeedsTheSourcesDaemonsAndTopics() {
-        site.source.brokers(1);
-        expect(Precaution.FAILBACK, Risk.NO_SOURCE_STATE);
-        Map<Integer, RecordValue.Heartbeat> daemons =
-                Map.of(1, new RecordValue.Heartbeat(1, "h", "1", true, site.clock.get(), ""));
-        site.source.install(new SourceSite(daemons, Set.of()));
-        expect(Precaution.SWITCHOVER, Risk.NONE);
-        site.clock.addAndGet(Duration.ofMinutes(3).toMillis());
-        expect(Precaution.SWITCHOVER, Risk.SOURCE_DAEMONS_DOWN);
-        topic("old", Desired.STOPPED);
-        expect(Precaution.SWITCHOVER, Risk.STOPPED_TOPICS, "old");
-        site.source.install(new SourceSite(daemons, Set.of(topic("chained", Desired.MIRRORING))));
-        expect(Precaution.SWITCHOVER, Risk.CHAINED_TOPICS, "chained");
-        set(Map.of("topic.prefix", "west."));
-        expect(Precaution.SWITCHOVER, Risk.RENAMED_TOPICS);
     }
 
     @Test

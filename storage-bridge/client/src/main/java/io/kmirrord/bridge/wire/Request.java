@@ -276,6 +276,9 @@ public sealed interface Request {
     /** Returns the state of the bridge itself. Response: {@link Response.BridgeState}. */
     record DescribeBridge() implements Request {}
 
+    /** Returns the bridge's {@code topics.allowed}. Response: {@link Response.AllowedTopics}. */
+    record DescribeAllowedTopics() implements Request {}
+
     /** Returns the bridge's {@code max.frame.bytes}. Response: {@link Response.FrameLimit}. */
     record DescribeFrameLimit() implements Request {}
 

@@ -343,6 +343,12 @@ final class RequestTypes {
                     (out, m) -> {},
                     in -> new Request.DescribeBridge()),
             new MessageType<>(
+                    55,
+                    "DESCRIBE_ALLOWED_TOPICS",
+                    Request.DescribeAllowedTopics.class,
+                    (out, m) -> {},
+                    in -> new Request.DescribeAllowedTopics()),
+            new MessageType<>(
                     48,
                     "DESCRIBE_FRAME_LIMIT",
                     Request.DescribeFrameLimit.class,

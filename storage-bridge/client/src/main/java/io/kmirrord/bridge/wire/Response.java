@@ -244,6 +244,9 @@ public sealed interface Response {
         public static final BridgeState UNKNOWN = new BridgeState(List.of(), List.of(), List.of());
     }
 
+    /** The patterns of {@code topics.allowed}, in which {@code *} stands for any characters. */
+    record AllowedTopics(List<String> patterns) implements Response {}
+
     /**
      * A topic with an RPO limit that is not released.
      *

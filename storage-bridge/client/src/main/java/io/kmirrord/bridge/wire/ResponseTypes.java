@@ -242,6 +242,12 @@ final class ResponseTypes {
                     (out, m) -> out.list(m.clients(), FieldWriter::text),
                     in -> new Response.Move(in.list("clients", r -> r.text("client")))),
             new MessageType<>(
+                    99,
+                    "ALLOWED_TOPICS",
+                    Response.AllowedTopics.class,
+                    (out, m) -> out.list(m.patterns(), FieldWriter::text),
+                    in -> new Response.AllowedTopics(in.list("patterns", r -> r.text("pattern")))),
+            new MessageType<>(
                     91,
                     "BRIDGE_STATE",
                     Response.BridgeState.class,

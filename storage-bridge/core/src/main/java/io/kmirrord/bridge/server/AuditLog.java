@@ -53,6 +53,7 @@ final class AuditLog {
                 || request instanceof Request.DescribeHolds
                 || request instanceof Request.DescribeMove
                 || request instanceof Request.DescribeBridge
+                || request instanceof Request.DescribeAllowedTopics
                 || request instanceof Request.DescribeFrameLimit
                 || request instanceof Request.DescribeStop
                 || request instanceof Request.DescribeRpoLimits

@@ -107,6 +107,10 @@ public final class KafkaOperations implements BridgeOperations {
             return new RpoLeaders(node.fences().rpo(), node.fences().topics(), node.replicaManager())
                     .describe(viewOffset);
         });
+        on(
+                map,
+                Request.DescribeAllowedTopics.class,
+                request -> new Response.AllowedTopics(settings.topics().names()));
         on(map, Request.DescribeBridge.class, request -> new DescribeBridgeOp(node).describe());
         ProduceTimesOp produceTimes = new ProduceTimesOp();
         on(map, Request.ProduceTimes.class, request -> produceTimes.read());
