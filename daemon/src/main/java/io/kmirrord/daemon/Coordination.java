@@ -17,6 +17,7 @@ import io.kmirrord.daemon.coordinator.job.AdminDestination;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.coordinator.job.LeaderTransactions;
 import io.kmirrord.daemon.coordinator.job.ReplicaConfigs;
+import io.kmirrord.daemon.coordinator.topics.RecoveredAccess;
 import io.kmirrord.daemon.coordinator.watch.DiskWatch;
 import io.kmirrord.daemon.monitoring.metrics.DaemonSnapshot;
 import io.kmirrord.daemon.partition.Engine;
@@ -94,6 +95,7 @@ final class Coordination implements AutoCloseable {
     private final ControllerCalls controller;
     private final MirrorCoordinator mirrors;
     private final DiskWatch disks;
+    private final RecoveredAccess recovered;
     private final AdminDestination destination;
     private final Admin admin;
     private final ProducerIdDrain drain;
@@ -163,6 +165,7 @@ final class Coordination implements AutoCloseable {
                 config.cleanup(),
                 () -> new Clients(sourceClients, network, config.destination().state(), admin));
         mirrors.start();
+        recovered = new RecoveredAccess(parts);
         disks = new DiskWatch(
                 parts,
                 admin,
@@ -284,6 +287,10 @@ final class Coordination implements AutoCloseable {
 
     SourceChecks.Starts starts() {
         return mirrors::checkStart;
+    }
+
+    RecoveredAccess recovered() {
+        return recovered;
     }
 
     ControllerCalls controller() {

@@ -142,6 +142,7 @@ final class RunningDaemon implements AutoCloseable {
         probes = new LeaderProbes(
                 engine, topic, writer, hello.nodeId(), config.runtime().backoff());
         probes.start(requests);
+        coordination.recovered().start(requests);
         topic.listen(requests);
         verifier = new Verifier(new Verifier.Parts(
                 topic,

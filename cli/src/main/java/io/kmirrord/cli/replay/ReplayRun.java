@@ -9,6 +9,7 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.operation.Endpoint;
 import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.start.RecoveredTopics;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.ProgressLines;
@@ -92,8 +93,9 @@ public record ReplayRun(
         }
         TransactionReview review = new TransactionReview();
         List<String> notes = new ArrayList<>();
-        List<ReplayReport.Row> rows =
-                replay(local, selection, selected, local.read(view -> overlaps.read(view, false)), review, notes);
+        RecoveredTopics recovered = new RecoveredTopics(call);
+        List<ReplayReport.Row> rows = replay(
+                local, selection, selected, local.read(view -> overlaps.read(view, false)), review, notes, recovered);
         Map<String, SelectedSalvage> related = new LinkedHashMap<>();
         Stream.concat(selected.stream(), last.stream()).forEach(one -> related.putIfAbsent(one.id(), one));
         review.complete(related.values(), history.incomplete(), local.read(this::partitions), progress());
@@ -119,6 +121,9 @@ public record ReplayRun(
                         unreplayed.ids().stream().filter(all::containsKey).toList(), peer));
         if (!dryRun) {
             record(local, overlaps.results(), report, review);
+        }
+        if (report.replayed() == 0) {
+            recovered.requireRestricted();
         }
         return report;
     }
@@ -184,7 +189,8 @@ public record ReplayRun(
             List<SelectedSalvage> selected,
             Overlaps overlaps,
             TransactionReview review,
-            List<String> notes) {
+            List<String> notes,
+            RecoveredTopics recovered) {
         ClusterRoles own = local.read(ClusterRoles::of);
         TopicNames names = local.read(view -> view.mirror(call.mirror()))
                 .map(mirror -> TopicNames.of(mirror.config()))
@@ -202,7 +208,7 @@ public record ReplayRun(
                 }
                 String prefix = one.id() + " (" + (rows.size() + 1) + " of " + selected.size() + "): ";
                 SalvageReplay replay = new SalvageReplay(
-                        this, one, overlaps, local.clusterId(), line -> progress.update(prefix + line));
+                        this, one, overlaps, recovered, local.clusterId(), line -> progress.update(prefix + line));
                 rows.add(replay.carryOut(
                         () -> active(salvage, own, selection.peer(), names, clusters), name -> named(name, clusters)));
                 replay.found().ifPresent(review::add);

@@ -2,6 +2,7 @@
 package io.kmirrord.cli.replay;
 
 import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.operation.start.RecoveredTopics;
 import io.kmirrord.cli.report.ReplayReport;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.permission.Scope;
@@ -31,6 +32,7 @@ final class SalvageReplay {
     private final SelectedSalvage selected;
     private final RecordValue.Salvage salvage;
     private final Overlaps overlaps;
+    private final RecoveredTopics recovered;
     private final String originCluster;
     private final Consumer<String> progress;
     private final AtomicLong replayed = new AtomicLong();
@@ -46,12 +48,14 @@ final class SalvageReplay {
             ReplayRun run,
             SelectedSalvage selected,
             Overlaps overlaps,
+            RecoveredTopics recovered,
             String originCluster,
             Consumer<String> progress) {
         this.run = run;
         this.selected = selected;
         this.salvage = selected.salvage();
         this.overlaps = overlaps;
+        this.recovered = recovered;
         this.originCluster = originCluster;
         this.progress = progress;
     }
@@ -323,6 +327,9 @@ final class SalvageReplay {
         if (existing.isEmpty() && run.dryRun()) {
             replayed.set(lost.countWithout(delivered, this::comparing));
             return;
+        }
+        if (!run.toOriginal() && !run.dryRun()) {
+            recovered.restrict(cluster.config(), active.topic());
         }
         TargetTopic topic = existing.orElseGet(() -> cluster.create(TargetTopic.recovered(
                 target.topic(), target.partition(), cluster.topic(active.topic()), lost.largestBytes())));

@@ -82,6 +82,10 @@ final class TargetCluster implements AutoCloseable {
         return name;
     }
 
+    StateTopicConfig config() {
+        return config;
+    }
+
     Map<String, Object> properties() {
         Map<String, Object> properties = new HashMap<>(config.clientProperties());
         properties.putIfAbsent("client.id", "kmirrord-replay");

@@ -11,6 +11,7 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.Assessment;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Health;
+import io.kmirrord.statemachine.assessment.MirrorReports;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.RecoverySearch;
 import io.kmirrord.statemachine.decision.RetryPolicy;
@@ -102,8 +103,11 @@ public record MirrorReport(
                 .map(desired ->
                         TopicReport.of(seen, desired, byTopic.getOrDefault(desired.topic(), List.of()), maxAttempts))
                 .toList();
-        Collection<RecordValue.SyncReport> syncs =
-                RecoverySearch.syncsOnly(facts.notSynced()).values();
+        // The items about access have the commands of their finding.
+        Collection<RecordValue.SyncReport> syncs = Stream.concat(
+                        RecoverySearch.syncsOnly(facts.notSynced()).values().stream(),
+                        Stream.ofNullable(facts.notSynced().get(MirrorReports.ACCESS)))
+                .toList();
         return new MirrorReport(
                 facts.mirror(),
                 facts.revision(),

@@ -15,6 +15,7 @@ import io.kmirrord.daemon.coordinator.requests.SurveyJob;
 import io.kmirrord.daemon.coordinator.requests.Surveyor;
 import io.kmirrord.daemon.coordinator.requests.Switchover;
 import io.kmirrord.daemon.coordinator.requests.SyncNowJob;
+import io.kmirrord.daemon.coordinator.topics.AccessCheck;
 import io.kmirrord.daemon.coordinator.topics.Claims;
 import io.kmirrord.daemon.coordinator.topics.DiscoveryJob;
 import io.kmirrord.daemon.coordinator.topics.StartJob;
@@ -162,6 +163,7 @@ final class MirrorLease implements AutoCloseable {
     }
 
     private void scheduleChecks() {
+        topics.after(FIRST, regular("check of access", new AccessCheck(calls)::run));
         topics.after(FIRST, regular("check of the standby", standby::run));
         drift.after(FIRST, regular("min.insync.replicas of open topics", new MinInSyncRaise(calls)::run));
         drift.after(FIRST, regular("compaction holds of drills", new DrillHolds(calls)::run));

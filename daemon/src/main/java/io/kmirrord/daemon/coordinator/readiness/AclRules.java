@@ -15,6 +15,7 @@ import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statetopic.AclScope;
 import io.kmirrord.statetopic.ApplicationAcls;
+import io.kmirrord.statetopic.access.FollowedAcls;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,6 +51,10 @@ record AclRules(Reads reads) {
             return ReadinessItem.of(Risk.ACLS_NOT_COMPARABLE);
         }
         AclSettings stored = reads.facts.settings().acls();
+        if (stored.followsApplications()) {
+            needed = followed(needed, local.get());
+            stored = stored.declaredOrAll();
+        }
         AclSettings settings = stored.withoutMigrationExcludes().orElse(stored);
         WriteScope writes = writeScope(settings);
         NarrowGrants narrow = new NarrowGrants(
@@ -79,10 +85,22 @@ record AclRules(Reads reads) {
         return acl -> !others.means(acl);
     }
 
+    /** Returns the ACLs in the form in which a sync without rules adds them, and those that it leaves out. */
+    private List<AclBinding> followed(List<AclBinding> needed, Set<AclBinding> local) {
+        FollowedAcls followed = FollowedAcls.of(
+                applications(),
+                Set.copyOf(needed),
+                new TreeSet<>(reads.facts.running()),
+                new FollowedAcls.Destination(local, destinationTopics().others(), () -> false));
+        return Stream.concat(followed.acls().stream(), followed.leftOut().stream())
+                .toList();
+    }
+
     private WriteScope writeScope(AclSettings settings) {
-        if (settings.writes() == AclSettings.Writes.ALL) {
-            return WriteScope.UNRESTRICTED;
-        }
+        return settings.writes() == AclSettings.Writes.ALL ? WriteScope.UNRESTRICTED : destinationTopics();
+    }
+
+    private WriteScope destinationTopics() {
         Set<String> listed =
                 reads.destination(Reads.Permission.TOPICS, parts -> parts.acls().topics());
         Set<String> mirrored = reads.destination(
