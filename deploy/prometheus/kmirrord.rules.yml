@@ -265,7 +265,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Mirror {{ $labels.mirror }} has no known consistent recovery point, so a consistent failover may be rejected
+          summary: Mirror {{ $labels.mirror }} has no known consistent recovery point, so a failover may leave topics with transactions read-only
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordnorecoverypoint
 
       - alert: KmirrordOldRecoveryPoint

@@ -23,7 +23,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What a failover of a mirror must keep consistent, as the state topic has it. Immutable; all topics have their destination names.
+ * The sets and the journal's state of a mirror, as the state topic has them. Immutable; all topics have their destination names.
  *
  * @param settings those in effect: with a window while the journal is {@link Journal#ON}, and with the derived order
  * @param derivedOrder the default of {@code consistent.failover.order}; empty if that is set, or the journal is {@link Journal#OFF}
@@ -129,9 +129,15 @@ public record Consistency(
                 .map(value -> Boolean.parseBoolean(value.trim()));
     }
 
-    private static boolean isStarted(StateView view, String mirror, RecordValue.Mirror definition) {
+    /** Returns whether the coordinator has switched the journal on, whatever the settings say now. */
+    public static boolean isStarted(StateView view, String mirror, RecordValue.Mirror definition) {
         return view.get(new RecordKey.JournalStart(mirror)).orElse(null) instanceof JournalStart start
                 && start.sinceGeneration() == definition.sinceGeneration();
+    }
+
+    /** Returns whether a transaction has been seen or an order applies. */
+    public boolean isNeeded() {
+        return !uses.isEmpty() || !settings.order().equals(OrderSetting.NONE);
     }
 
     /** Returns the topics in which a transactional batch has been seen, sorted. */

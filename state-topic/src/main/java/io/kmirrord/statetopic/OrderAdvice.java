@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Warns the operator when a mirror lacks a {@link TopicOrder}, or when its order has no effect. Pure.
+ * Derives a {@link TopicOrder} from the names of a mirror's topics, and warns the operator when a declared one has no effect. Pure.
  *
  * @param topics all of the mirror, by their names on the destination
  */
@@ -33,13 +33,14 @@ public record OrderAdvice(String mirror, MirrorSettings settings, Collection<Str
                         mirror, settings, List.copyOf(view.topics(mirror).keySet())));
     }
 
-    /** Returns the setting to add or correct, on one line; empty if nothing is known to be missing. */
+    /** Returns what to correct in a declared order, on one line; empty if nothing is known to be wrong. */
     public Optional<String> setting() {
         if (settings.order().equals(OrderSetting.NONE)) {
-            return suggestion();
+            return Optional.empty();
         }
-        if (!isRecorded()) {
-            return Optional.of(OrderSetting.KEY + " has no effect; run `" + config() + "`");
+        if (settings.consistentOff()) {
+            return Optional.of(OrderSetting.KEY + " has no effect; run `mirrorctl config " + mirror + " --unset "
+                    + MirrorSettings.CONSISTENT + "`");
         }
         String remedy = "; correct it with `mirrorctl config " + mirror + "`";
         try {
@@ -81,26 +82,10 @@ public record OrderAdvice(String mirror, MirrorSettings settings, Collection<Str
                 .collect(Collectors.joining(">")));
     }
 
-    private Optional<String> suggestion() {
-        return suggestedOrder()
-                .map(order -> "the mirror appears to have schema or Connect offset topics, which a failover can leave"
-                        + " inconsistent with their data; to let failover --consistent prevent that, run `" + config()
-                        + " --set '" + OrderSetting.KEY + "=" + order + "'`"
-                        + (isRecorded() ? "" : " while the source is available"));
-    }
-
     private Stream<String> named(Pattern usual) {
         TopicNames withoutPrefix = new TopicNames("", settings.topicNames().localPrefix());
         return topics.stream()
                 .filter(topic -> usual.matches(withoutPrefix.source(topic).orElse(topic)))
                 .sorted();
-    }
-
-    private boolean isRecorded() {
-        return settings.consistentWindowMs() > 0;
-    }
-
-    private String config() {
-        return "mirrorctl config " + mirror + (isRecorded() ? "" : " --set " + MirrorSettings.CONSISTENT + "=true");
     }
 }

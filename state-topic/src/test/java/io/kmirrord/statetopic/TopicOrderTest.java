@@ -56,19 +56,17 @@ final class TopicOrderTest {
         "schemahistory.shop,connect-cluster-offsets",
         "kafkasql-journal,my_connect_offsets"
     })
-    void usualNamesGiveTheSettingWithTheDestinationsNames(String schemas, String offsets) {
+    void usualNamesGiveAnOrderWithTheDestinationsNames(String schemas, String offsets) {
         assertThat(advice(Map.of("topic.prefix", "w."), "w." + offsets, "w.orders", "w." + schemas)
-                        .setting()
-                        .orElseThrow())
-                .contains("`mirrorctl config west --set consistent.failover=true --set 'consistent.failover.order=w."
-                        + schemas + ">.*>w." + offsets + "'`");
+                        .suggestedOrder())
+                .contains("w." + schemas + ">.*>w." + offsets);
     }
 
     @Test
     void otherNamesGiveNoAdvice() {
         OrderAdvice advice = advice(Map.of(), "orders", "carbon-offsets", "connect-configs");
 
-        assertThat(advice.setting()).isEmpty();
+        assertThat(advice.suggestedOrder()).isEmpty();
         assertThat(advice.ignored()).isEmpty();
     }
 
@@ -78,7 +76,9 @@ final class TopicOrderTest {
 
         assertThat(advice(enabled, "a", "b").setting()).isEmpty();
         assertThat(advice(enabled, "a", "c").setting().orElseThrow()).startsWith("no topic of the mirror matches b ");
-        assertThat(advice(Map.of(OrderSetting.KEY, "a>b"), "a", "b").setting().orElseThrow())
-                .contains("--set consistent.failover=true");
+        assertThat(advice(Map.of(OrderSetting.KEY, "a>b", MirrorSettings.CONSISTENT, "false"), "a", "b")
+                        .setting()
+                        .orElseThrow())
+                .contains("--unset consistent.failover");
     }
 }

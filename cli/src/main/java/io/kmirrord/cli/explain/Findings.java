@@ -39,7 +39,9 @@ final class Findings {
             Map.entry(
                     FindingCode.YIELDING,
                     "a LAGGING partition has spent at least a quarter of the recent time yielding"),
-            Map.entry(FindingCode.NO_RECOVERY_POINT, "only with consistent.failover=true"),
+            Map.entry(
+                    FindingCode.NO_RECOVERY_POINT,
+                    "only in a mirror with transactions or ordered topics, or with consistent.failover=true. The journal may be waiting for its permissions"),
             Map.entry(
                     FindingCode.WRITTEN_AT_SOURCE,
                     "a topic that was stopped, other than for a drill, has records on the source that are more than a minute newer than the stop"),

@@ -51,20 +51,9 @@ final class ReadinessItems {
     private static List<Code> ofApplications() {
         return List.of(
                 item(
-                                Precaution.TRANSACTIONS,
-                                "a mirror partition has a transactional producer, and consistent.failover is off. An exactly-once application would have wrong state, without any error",
-                                "enable consistent failover")
-                        .with(
-                                Fact.COST,
-                                "the mirror reads two internal topics and needs more disk. The failover is slower and loses more records")
-                        .with(Fact.MANUAL, "docs/protect/consistent-failover.md"),
-                item(
                                 Precaution.ORDER,
-                                "topics are named like those of a schema registry, of Debezium's history or of Connect's offsets, and no order covers them",
-                                "declare an order")
-                        .with(
-                                Fact.COST,
-                                "under load, each stage loses more than the previous one, and one lagging partition holds back all ordered topics")
+                                "consistent.failover.order has an entry that matches no topic, or omits a topic that is named like those of a schema registry, of Debezium's history or of Connect's offsets",
+                                "correct the order, or unset it to get the derived one")
                         .with(Fact.MANUAL, "docs/protect/consistent-failover.md"),
                 item(
                                 Precaution.ACLS,

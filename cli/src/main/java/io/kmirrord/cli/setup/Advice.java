@@ -5,7 +5,6 @@ import io.kmirrord.statemachine.permission.Coverage;
 import io.kmirrord.statemachine.permission.Resource;
 import io.kmirrord.statemachine.permission.Scope;
 import io.kmirrord.statemachine.settings.Commands;
-import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Printable;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -318,10 +317,7 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, NodeSet
                         + site.destination().name() + ", and test the applications in a drill. Replace TOPIC.",
                 mirrorctl + "failover " + mirror + " --drill --topics TOPIC",
                 mirrorctl + "end-drill " + mirror));
-        steps.add(step(
-                "Check the result. If it asks for consistent failover, run setup again with `--set "
-                        + MirrorSettings.CONSISTENT + "=true`, and repeat the grants and `apply`.",
-                mirrorctl + "check " + mirror + " --strict"));
+        steps.add(step("Check the result.", mirrorctl + "check " + mirror + " --strict"));
         return steps;
     }
 

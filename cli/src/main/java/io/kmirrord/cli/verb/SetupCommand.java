@@ -76,8 +76,7 @@ final class SetupCommand extends ClusterVerb {
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description =
-                    "A setting of the mirror, such as consistent.failover=true; the grants follow it. Repeatable.")
+            description = "A setting of the mirror, such as acls.sync.enabled=true; the grants follow it. Repeatable.")
     private List<String> settings = new ArrayList<>();
 
     @Option(

@@ -279,6 +279,7 @@ final class SetupTest {
                         "--topic><billing-eu",
                         "--topic><__mirror_state",
                         "--topic><__mirror_progress",
+                        "--topic><__mirror_journal.",
                         "--transactional-id><kmirrord-__mirror_state-");
         assertThat(grants("west", "", "--allow-everyone=true").output()).contains("no longer has an ACL");
         assertThat(grants("west", configs, "--allow-everyone=false").changes())

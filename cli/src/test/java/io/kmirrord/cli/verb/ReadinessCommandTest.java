@@ -113,11 +113,11 @@ final class ReadinessCommandTest {
         cluster.progress.put(new PartitionId("west", Samples.id(name), 0), progress);
     }
 
-    private void tornTransactions(List<String> topics) {
+    private void incompleteOrder(List<String> topics) {
         items.put(
-                Precaution.TRANSACTIONS,
-                ReadinessItem.of(Risk.TORN_TRANSACTIONS, topics, List.of())
-                        .resolvedBy(List.of(), Map.of("consistent.failover", "true")));
+                Precaution.ORDER,
+                ReadinessItem.of(Risk.ORDER_INCOMPLETE, topics, List.of())
+                        .resolvedBy(List.of(), Map.of("consistent.failover.order", "a")));
         items.put(Precaution.DRILL, ReadinessItem.of(Risk.NO_DRILL));
     }
 
@@ -147,7 +147,7 @@ final class ReadinessCommandTest {
                                 FailureCode.SOURCE_UNREACHABLE.remedy())
                         .stored());
         cluster.progress.clear();
-        tornTransactions(List.of("orders"));
+        incompleteOrder(List.of("orders"));
         Stream.of(Precaution.ACLS, Precaution.USERS, Precaution.QUOTAS, Precaution.FAILBACK, Precaution.SWITCHOVER)
                 .forEach(item -> items.put(item, ReadinessItem.of(Risk.SOURCE_UNAVAILABLE)));
         String out = check(ExitCode.PARTIAL, ExitCode.PARTIAL);
@@ -166,7 +166,7 @@ final class ReadinessCommandTest {
                 .skip(1)
                 .forEach(name ->
                         cluster.state.seed(Samples.failed("west", name, 0, FailureCode.SOURCE_DIVERGED, 1, -1)));
-        tornTransactions(topics.subList(1, count));
+        incompleteOrder(topics.subList(1, count));
         Golden.check("check-" + count + "-damaged.txt", check(ExitCode.OK, ExitCode.PARTIAL));
         assertThat(cluster.run("check", "west", "--all").out()).contains(topics);
     }
@@ -282,11 +282,11 @@ final class ReadinessCommandTest {
 
     @Test
     void commandsNameTheClusterInTextButNotInJson() {
-        tornTransactions(List.of("orders"));
+        incompleteOrder(List.of("orders"));
         Map<String, String> named = Map.of(NamedCluster.FILE_VARIABLE, "src/test/resources/east-west.properties");
         assertThat(cluster.runIn(named, "--cluster", "east", "check", "west").out())
                 .contains(
-                        "  mirrorctl --cluster east config west --set consistent.failover=true",
+                        "  mirrorctl --cluster east config west --set consistent.failover.order=a",
                         "`mirrorctl --cluster east end-drill west --topics TOPIC`")
                 .doesNotContainPattern("mirrorctl [a-z]");
         assertThat(cluster.runIn(named, "--cluster", "east", "check", "west", "-o", "json")

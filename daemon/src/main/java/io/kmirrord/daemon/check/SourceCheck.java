@@ -246,14 +246,10 @@ final class SourceCheck {
                         .topic(name);
             }
             if (topic == null || topic.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
-                if (name.equals(TRANSACTIONS)) {
-                    findings.add(
-                            "topic " + name,
-                            "the source has no such topic, which a consistent failover needs: no transactional producer has ever run, or the source is not Apache Kafka",
-                            "run `kafka-transactions.sh describe --transactional-id any` on the source, which creates it, or set "
-                                    + MirrorSettings.CONSISTENT + "=false");
-                }
-            } else if (topic.error() == Errors.TOPIC_AUTHORIZATION_FAILED) {
+                // The source creates it at its first use.
+                continue;
+            }
+            if (topic.error() == Errors.TOPIC_AUTHORIZATION_FAILED) {
                 findings.topic(name, "READ", "the source returned " + topic.error(), BrokerCheck.READ);
             } else if (topic.partitions().stream().noneMatch(partition -> partition.leaderId() >= 0)) {
                 findings.add(

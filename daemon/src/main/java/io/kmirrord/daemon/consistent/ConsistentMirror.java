@@ -2,24 +2,30 @@
 package io.kmirrord.daemon.consistent;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.shard.CpuShare;
 import io.kmirrord.daemon.shard.TaskThread;
 import io.kmirrord.daemon.shard.TaskThread.Task;
 import io.kmirrord.daemon.sync.SyncReports;
-import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.Consistency;
 import io.kmirrord.statetopic.kafka.Threads;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The consistent failover of one mirror, for as long as its lease lasts. It starts nothing until it is needed. Thread-safe. */
+/** The consistent failover of one mirror, for as long as its lease lasts. Until the mirror needs its journal, it only watches for transactions. Thread-safe. */
 public final class ConsistentMirror implements AutoCloseable {
+    private static final Duration FIRST = Duration.ofSeconds(1);
+
     private final MirrorCalls calls;
     private final Supplier<Clients> clients;
     private final Runnable discoverSoon;
+    private final TransactionUses uses;
+    private final TaskThread watcher;
     private @Nullable Running running;
     private boolean closed;
 
@@ -29,15 +35,22 @@ public final class ConsistentMirror implements AutoCloseable {
         this.calls = calls;
         this.clients = clients;
         this.discoverSoon = discoverSoon;
+        uses = new TransactionUses(calls.state());
+        watcher = new TaskThread("kmirrord-transactions-" + calls.mirror(), "mirror " + calls.mirror());
+        TransactionWatch watch = new TransactionWatch(
+                calls.state(), TransactionWatch.Leaders.of(calls.parts().destination()), uses, this::supervise);
+        CpuShare share = new CpuShare();
+        watcher.after(
+                FIRST, new Task("search for transactions", false, calls.parts().backoff(), () -> {
+                    share.run(watch::run);
+                    return share.pause(calls.parts().timing().watch());
+                }));
     }
 
-    /** Returns whether a mirror enables the mode, or has not been cleaned up since it did. Runs on the view's thread. */
+    /** Returns whether a mirror's journal is on, or has not been cleaned up since it was. Runs on the view's thread. */
     public static boolean isNeeded(StateView view, String mirror) {
-        boolean enabled = view.mirror(mirror)
-                .flatMap(definition -> MirrorSettings.usable(definition.config()))
-                .filter(settings -> settings.consistentWindowMs() > 0)
-                .isPresent();
-        return enabled || !SyncReports.of(view, mirror, Supervisor.IN_USE).isEmpty();
+        return Consistency.isOn(view, mirror)
+                || !SyncReports.of(view, mirror, Supervisor.IN_USE).isEmpty();
     }
 
     /** Checks what the mirror needs now. Does not block. */
@@ -58,7 +71,7 @@ public final class ConsistentMirror implements AutoCloseable {
                                         : new SetsRequest(calls, parts.supervisor(), key, request)::run)));
     }
 
-    /** Returns when a recovery point was last found; empty unless the mirror is recorded. */
+    /** Returns when a recovery point was last found; empty unless the mirror needs one. */
     public synchronized Optional<Coordinated.Round> lastSearch() {
         return running == null ? Optional.empty() : running.supervisor().lastSearch();
     }
@@ -70,7 +83,7 @@ public final class ConsistentMirror implements AutoCloseable {
 
     private synchronized Optional<Running> running() {
         if (running == null && !closed) {
-            Supervisor supervisor = new Supervisor(calls, clients.get(), discoverSoon);
+            Supervisor supervisor = new Supervisor(calls, clients.get(), uses, discoverSoon);
             running = new Running(
                     new TaskThread("kmirrord-failover-" + calls.mirror(), "mirror " + calls.mirror()),
                     supervisor,
@@ -90,6 +103,7 @@ public final class ConsistentMirror implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
+        watcher.close();
         if (running != null) {
             running.thread().close();
             running.supervisor().close();

@@ -6,10 +6,12 @@ import static io.kmirrord.daemon.shard.Calls.await;
 import io.kmirrord.daemon.consistent.journal.CleanerLimits;
 import io.kmirrord.daemon.consistent.journal.Decision;
 import io.kmirrord.daemon.consistent.journal.Journal;
+import io.kmirrord.daemon.consistent.journal.JournalAccess;
 import io.kmirrord.daemon.consistent.journal.Recorder;
 import io.kmirrord.daemon.consistent.journal.Scope;
 import io.kmirrord.daemon.consistent.plan.NoRecoveryPoint;
 import io.kmirrord.daemon.consistent.plan.Outline;
+import io.kmirrord.daemon.consistent.plan.Span;
 import io.kmirrord.daemon.consistent.plan.Verdict;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
@@ -24,17 +26,20 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import io.kmirrord.statemachine.view.RecoverySets;
+import io.kmirrord.statemachine.view.Releases;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
+import io.kmirrord.statetopic.Consistency;
+import io.kmirrord.statetopic.permission.KafkaAuthorizer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +59,9 @@ final class Supervisor implements AutoCloseable {
     private static final Duration IDLE = Duration.ofSeconds(1);
     private static final Duration SEARCH_RETRY = Duration.ofSeconds(5);
 
+    /** Each denied test is a line in a broker's authorizer log. */
+    private static final Duration PROOF_RETRY = Duration.ofSeconds(30);
+
     /** Longer than a round of 50,000 partitions. */
     private static final Duration RECENT = Duration.ofSeconds(8);
 
@@ -69,10 +77,16 @@ final class Supervisor implements AutoCloseable {
     private final TailCache tails = new TailCache(TailCache.MOST_BATCHES);
     private final MirrorCalls calls;
     private final Runnable discoverSoon;
+    private final TransactionUses uses;
     private final Window window;
     private final LastSuccess found = new LastSuccess();
     private volatile @Nullable Recorder recorder;
     private volatile boolean closed;
+
+    /** The mirror needs its journal, which waits for its permissions. */
+    private volatile boolean pending;
+
+    private long proofNanos = System.nanoTime();
     private volatile Duration length = Duration.ZERO;
 
     /** Wall clock time of the oldest among the sets' newest points; 0 if a set has none. */
@@ -90,7 +104,8 @@ final class Supervisor implements AutoCloseable {
     /** The latest failovers. Those of different topics can be unfinished at the same time. */
     private final Deque<Failover> failovers = new ArrayDeque<>();
 
-    Supervisor(MirrorCalls calls, Clients clients, Runnable discoverSoon) {
+    Supervisor(MirrorCalls calls, Clients clients, TransactionUses uses, Runnable discoverSoon) {
+        this.uses = uses;
         this.calls = calls;
         this.discoverSoon = discoverSoon;
         Journal journal = new Journal(calls.mirror(), clients.destination(), clients.admin());
@@ -99,9 +114,9 @@ final class Supervisor implements AutoCloseable {
         decisions = new Decisions(calls, clients, journal, limits);
     }
 
-    /** Returns when a recovery point was last found; empty unless the mirror is recorded. Thread-safe. */
+    /** Returns when a recovery point was last found; empty unless the mirror needs one. Thread-safe. */
     Optional<Coordinated.Round> lastSearch() {
-        return recorder == null ? Optional.empty() : Optional.of(found.round(length));
+        return recorder == null && !pending ? Optional.empty() : Optional.of(found.round(length));
     }
 
     /** Returns {@link Coordinated#pointAgeMs}. Thread-safe. */
@@ -119,6 +134,7 @@ final class Supervisor implements AutoCloseable {
     Duration run() {
         Scope scope = scope().orElse(null);
         if (scope == null) {
+            pending = false;
             stopRecorder();
             return null;
         }
@@ -133,9 +149,58 @@ final class Supervisor implements AutoCloseable {
             keepReady(scope);
             return IDLE;
         }
-        cleanUp(scope);
+        Consistency.Journal journal = calls.state()
+                .readOwn(view -> Consistency.of(view, calls.mirror())
+                        .map(Consistency::journal)
+                        .filter(state ->
+                                state != Consistency.Journal.PENDING || Releases.isUpgraded(view, calls.nowMs())))
+                .orElse(Consistency.Journal.UNNEEDED);
+        boolean waits =
+                journal == Consistency.Journal.PENDING && !scope.running().isEmpty();
+        cleanUp(scope, waits);
+        pending = waits;
+        if (waits && System.nanoTime() - proofNanos >= 0 && switchOn(scope)) {
+            return Duration.ZERO;
+        }
         // Topics can start again without a change of the mirror's definition.
-        return scope.settings().consistentWindowMs() > 0 ? IDLE : null;
+        return journal.isWanted() ? IDLE : null;
+    }
+
+    /** Switches the journal on if its permissions can be proven, and otherwise reports why not. Returns whether it is on. */
+    private boolean switchOn(Scope scope) {
+        Optional<String> obstacle;
+        Duration retry = PROOF_RETRY;
+        try {
+            obstacle = new JournalAccess(calls.mirror(), new KafkaAuthorizer())
+                    .missing(
+                            scope,
+                            decisions.clients().sources(),
+                            decisions.clients().destination());
+        } catch (NoAnswerException e) {
+            obstacle = Optional.of("its permissions cannot be tested: " + e.getMessage());
+            retry = SEARCH_RETRY;
+        }
+        if (obstacle.isEmpty()) {
+            uses.startJournal();
+            LOG.info(
+                    "mirror {}: the journal is switched on, because the mirror has transactions or ordered topics",
+                    calls.mirror());
+        }
+        proofNanos = System.nanoTime() + (obstacle.isEmpty() ? 0 : retry.toNanos());
+        report(obstacle.stream()
+                .map(why -> noPoint(
+                        "the journal has not started, so a failover would leave topics with transactions read-only: "
+                                + why))
+                .toList());
+        return obstacle.isEmpty();
+    }
+
+    private Skipped noPoint(String reason) {
+        return new Skipped("mirror", calls.mirror(), ConsistentFailover.NO_RECOVERY_POINT, reason);
+    }
+
+    private void report(List<Skipped> findings) {
+        new ReportWriter(calls.state(), RecoveryPoint.SUBJECT).skipped(reports(RecoveryPoint.SUBJECT), findings);
     }
 
     /** Starts a failover. Its decision must be stored. */
@@ -179,6 +244,8 @@ final class Supervisor implements AutoCloseable {
             stopRecorder();
         }
         Recorder running = recorder != null ? recorder : startRecorder();
+        pending = false;
+        uses.linked(running.takeSets());
         news |= running.takeNews();
         long nowNanos = System.nanoTime();
         // A new coordinator's first search is outdated and also the slowest, so the pause after it could last minutes.
@@ -225,10 +292,12 @@ final class Supervisor implements AutoCloseable {
         try {
             Survey survey = decisions.survey(scope, scope.running(), topic -> true, tails);
             pointMs = survey.blocked().isEmpty() ? pointMs(survey, recordedMs) : 0;
+            uses.linked(scope.sets(survey.contents().links()));
+            Survey kept = withFallback(scope, survey);
             boolean currentAtEnd = isRecording()
                     && scope().filter(now -> scope.paused().containsAll(now.paused()))
                             .isPresent();
-            Window.Moved moved = move(scope, survey, new Window.Recording(!outdated, currentAtEnd));
+            Window.Moved moved = move(scope, kept, new Window.Recording(!outdated, currentAtEnd));
             RecoverySets sets =
                     decisions.preview(scope, survey, this::explainSet).sets();
             findings.addAll(RecoverySearch.report(calls.mirror(), sets, moved.warning()));
@@ -237,18 +306,33 @@ final class Supervisor implements AutoCloseable {
             }
             pause = moved.waiting() ? IDLE : pause;
         } catch (NoRecoveryPoint | NoAnswerException e) {
-            findings.add(new Skipped(
-                    "mirror",
-                    calls.mirror(),
-                    ConsistentFailover.NO_RECOVERY_POINT,
-                    explain(String.valueOf(e.getMessage()))));
+            findings.add(noPoint(explain(String.valueOf(e.getMessage()))));
         }
         long endNanos = System.nanoTime();
         restedNanos = endNanos + PAUSE_PER_SEARCH * (endNanos - startNanos);
         long dueNanos =
                 startNanos + Math.min(pause.toNanos(), findings.isEmpty() ? Long.MAX_VALUE : SEARCH_RETRY.toNanos());
         searchNanos = dueNanos - restedNanos > 0 ? dueNanos : restedNanos;
-        new ReportWriter(calls.state(), RecoveryPoint.SUBJECT).skipped(reports(RecoveryPoint.SUBJECT), findings);
+        report(findings);
+    }
+
+    /** A failover drops a derived order that has no point, so the window must then keep the points of the transactions' sets too. */
+    private Survey withFallback(Scope scope, Survey ordered) throws NoRecoveryPoint {
+        Scope unordered = scope.withoutDerivedOrder().orElse(null);
+        if (unordered == null || ordered.blocked().isEmpty()) {
+            return ordered;
+        }
+        Survey fallback = decisions.survey(unordered, unordered.running(), topic -> true, tails);
+        Map<String, Span> needed = new HashMap<>(fallback.needed());
+        ordered.needed().forEach((topic, span) -> needed.merge(topic, span, Window::older));
+        return new Survey(
+                fallback.verdicts(),
+                needed,
+                fallback.ends(),
+                fallback.limits(),
+                fallback.preparing(),
+                fallback.newest(),
+                fallback.contents());
     }
 
     /** The rounds of an idle source are not written, but they confirm the last one. */
@@ -273,7 +357,9 @@ final class Supervisor implements AutoCloseable {
     /** Returns whether the source has just responded to the recorder. */
     boolean isRecording() {
         Recorder running = recorder;
-        return running != null && running.problem().isEmpty() && calls.nowMs() - running.roundMs() < RECENT.toMillis();
+        return running != null
+                && running.problem().isEmpty()
+                && calls.nowMs() - running.contactMs() < RECENT.toMillis();
     }
 
     /** Returns the reason for a rejection, with the recorder's problem, which is often the cause. */
@@ -295,20 +381,21 @@ final class Supervisor implements AutoCloseable {
         return await(() -> calls.state().topic().read(view -> SyncReports.of(view, calls.mirror(), subject)));
     }
 
-    private void cleanUp(Scope scope) {
+    /** @param reporting whether the report says why the journal does not start, and so stays */
+    private void cleanUp(Scope scope, boolean reporting) {
         tails.start(Map.of());
         stopRecorder();
-        Map<RecordKey.SyncReport, RecordValue.SyncReport> inUse = reports(IN_USE);
-        if (inUse.isEmpty()) {
-            return;
+        List<RecordKey> obsolete = new ArrayList<>(reports(IN_USE).keySet());
+        if (!obsolete.isEmpty()) {
+            decisions.journal().delete();
+            decisions.limits().remove(scope.topics().values());
+            pointMs = 0;
         }
-        decisions.journal().delete();
-        decisions.limits().remove(scope.topics().values());
-        pointMs = 0;
+        if (!reporting) {
+            obsolete.addAll(reports(RecoveryPoint.SUBJECT).keySet());
+        }
         calls.state()
-                .write(Stream.concat(reports(RecoveryPoint.SUBJECT).keySet().stream(), inUse.keySet().stream())
-                        .map(key -> new StateRecord(key, null))
-                        .toList());
+                .write(obsolete.stream().map(key -> new StateRecord(key, null)).toList());
     }
 
     private void stopRecorder() {

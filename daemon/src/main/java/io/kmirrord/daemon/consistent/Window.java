@@ -145,7 +145,7 @@ final class Window {
                 .collect(Collectors.toSet());
     }
 
-    private static Span older(Span one, Span other) {
+    static Span older(Span one, Span other) {
         return one.offset() <= other.offset() ? one : other;
     }
 

@@ -68,6 +68,8 @@ record FirstStart(Flow flow, Testbed testbed) {
                 testbed.addressMap(),
                 "groups.include",
                 operator.mirror() + "-.*",
+                "consistent.failover",
+                "false",
                 "retry.max.backoff.ms",
                 "2000"));
         for (Option option : Option.values()) {

@@ -389,7 +389,7 @@ final class JournalIT {
             app.copy(2);
             app.awaitRecoveryPoint();
 
-            succeeds("config", app.name, "--unset", "consistent.failover");
+            succeeds("config", app.name, "--set", "consistent.failover=false");
             Await.until("the journal is deleted", () -> !exists(app.journal()));
             assertThat(app.plan().exitCode()).isEqualTo(Mode.REFUSED);
         }

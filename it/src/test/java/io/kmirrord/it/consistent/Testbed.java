@@ -99,9 +99,9 @@ final class Testbed implements AutoCloseable {
                 (source, site) -> {
                     Names names = new Names("round" + NUMBERS.incrementAndGet());
                     Map<String, String> settings = new HashMap<>(Map.of("groups.include", names.pattern()));
-                    if (mode != Mode.DEFAULT) {
-                        settings.put("consistent.failover", Boolean.toString(mode == Mode.CONSISTENT));
-                    }
+                    settings.put(
+                            "consistent.failover",
+                            mode == Mode.DEFAULT ? MirrorFixture.UNSET : Boolean.toString(mode == Mode.CONSISTENT));
                     if (mode != Mode.PLAIN && scenario.hasShortWindow()) {
                         settings.put("consistent.failover.window.ms", Long.toString(SHORT_WINDOW.toMillis()));
                     }

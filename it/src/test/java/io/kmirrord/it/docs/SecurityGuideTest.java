@@ -111,7 +111,7 @@ final class SecurityGuideTest {
             case BASIC -> "always";
             case GROUP_SYNC -> "for the group sync";
             case ACL_SYNC -> "for the ACL sync";
-            case CONSISTENT_FAILOVER -> "for consistent failover";
+            case CONSISTENT_FAILOVER, AUTOMATIC_JOURNAL -> "for transactions and ordered topics";
             case GROUP_CONFIGS, SAFEGUARDS -> "recommended";
             case ON_DEMAND -> "on demand";
         };

@@ -250,14 +250,18 @@ final class GeneratedGrantsIT {
 
     @Test
     @Order(4)
-    void theGrantsOfAConsistentFailoverAreNamedOnceItIsEnabled() throws IOException {
+    void theGrantsOfAConsistentFailoverAreRequiredOnceItIsEnabled() throws IOException {
         Scope scope = Scope.of(List.of(), List.of(".*"), Set.of(Feature.CONSISTENT_FAILOVER));
         List<Grant> daemons = Permission.grants(scope, Role.DAEMON);
         List<Grant> mirror = Permission.grants(scope, Role.MIRROR);
+        change(east, false, SiteAcls.bindings(DAEMONS, daemons));
+        change(west, false, SiteAcls.bindings(MIRROR, mirror));
         String output = run(
                 ExitCode.PARTIAL, "east create other --source west --set consistent.failover=true --check --dry-run");
         assertThat(printed(output, east)).as(output).hasSameElementsAs(SiteAcls.bindings(DAEMONS, daemons));
         assertThat(printed(output, west)).as(output).hasSameElementsAs(SiteAcls.bindings(MIRROR, mirror));
+        change(east, true, SiteAcls.bindings(DAEMONS, daemons));
+        change(west, true, SiteAcls.bindings(MIRROR, mirror));
     }
 
     @Test

@@ -65,13 +65,12 @@ final class ReadinessIT {
 
     @Test
     void whatCheckPrintsIsEnoughForADisaster() throws Exception {
-        String failover;
         try (Shop shop = new Shop(west)) {
             shop.copy(append());
             awaitEveryLineCounted(west);
             run("mirrorctl --cluster east create west --source west --topics 'orders-.*'");
             assertThat(run("mirrorctl --cluster east start west")).contains("mirrorctl --cluster east check west");
-            failover = prepare();
+            prepare();
 
             // Connect's offsets and the counts get ahead of their input.
             run("mirrorctl --cluster east pause west --topics " + Shop.LINES);
@@ -85,7 +84,7 @@ final class ReadinessIT {
         west.daemon().close();
         Console outage = console("mirrorctl --cluster east check west");
 
-        assertThat(run("mirrorctl --cluster east " + failover + " west --yes")).contains("truncated");
+        assertThat(run("mirrorctl --cluster east failover west --yes")).contains("truncated");
         CLUSTERS.manage(new Shop(east));
         append();
         awaitEveryLineCounted(east);
@@ -95,31 +94,20 @@ final class ReadinessIT {
                 .doesNotContain("Exception", "address map", "address.map", "config west");
     }
 
-    /** Returns the command that the report names for the disaster. */
-    private static String prepare() throws Exception {
+    private static void prepare() throws Exception {
         soon().until(() -> !values(east, Shop.COUNTS).isEmpty());
         String first = run("mirrorctl --cluster east check west");
-        assertThat(first)
-                .contains(
-                        "transactions:",
-                        "order:",
-                        "acls:",
-                        "users:",
-                        "auto-create:",
-                        "failback, switchover:",
-                        "drill:",
-                        "quotas:");
+        assertThat(first).contains("acls:", "users:", "auto-create:", "failback, switchover:", "drill:", "quotas:");
         assertThat(first.lines()).hasSizeLessThan(40);
         requireInTheGuide(first);
         soon().untilAsserted(() ->
                 assertThat(run("mirrorctl --cluster east describe west")).contains("Not ready for a disaster"));
-        soon().until(() -> openItems() == 9);
+        soon().until(() -> openItems() == 7);
         follow(first);
         soon().untilAsserted(() -> requireInTheGuide(run("mirrorctl --cluster east check west --strict")));
         soon().untilAsserted(() ->
                 assertThat(run("mirrorctl --cluster east describe west")).doesNotContain("Not ready for a disaster"));
         assertThat(openItems()).isZero();
-        return printed(first, "use `(.*?)` in a disaster").get(0);
     }
 
     private static void requireInTheGuide(String report) throws IOException {

@@ -46,7 +46,7 @@ final class RpoZeroIT {
     static void start() {
         pair = LinkedSites.start(CLUSTERS, KafkaCluster.builder().version(Versions.of("4.1")), KafkaCluster.builder());
         List.of("payments", "clicks").forEach(topic -> Records.create(pair.west(), topic, 2, 1));
-        pair.mirror("west", "payments,clicks", "");
+        pair.mirror("west", "payments,clicks", " --set consistent.failover=false");
     }
 
     @Test

@@ -126,7 +126,12 @@ final class Moves implements AutoCloseable {
         String topics = "--topics " + String.join(",", kind.topics());
         String unmarked = stop == TwinScenario.Stop.UNMARKED ? " --set unmarked.topics=.*" : "";
         String replicas = " --set replication.factor=" + (destination.equals("east") ? 3 : 1);
-        run(destination, "create", kind, topics + " --source " + TwoSites.other(destination) + replicas + unmarked);
+        run(
+                destination,
+                "create",
+                kind,
+                topics + " --source " + TwoSites.other(destination) + replicas + unmarked
+                        + " --set consistent.failover=false");
         run(destination, "start", kind, topics);
     }
 

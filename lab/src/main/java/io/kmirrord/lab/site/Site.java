@@ -153,7 +153,10 @@ public final class Site {
                 "--source",
                 security.map(users -> SiteSecurity.PROFILE).orElseGet(source::bootstrapServers),
                 "--set",
-                "replication.factor=" + replicas);
+                "replication.factor=" + replicas,
+                // The comparison expects equal log start offsets immediately, and a journal delays deletions.
+                "--set",
+                "consistent.failover=false");
         verb(console, "start", MIRROR, "--topics", String.join(",", topics), "--timeout", timeout.toSeconds() + "s");
     }
 

@@ -25,14 +25,6 @@ public enum Risk {
             Status.OPEN,
             "synced groups also read topics that no mirror has",
             "add them with `mirrorctl start MIRROR --topics TOPIC`, or exclude them with `mirrorctl config MIRROR --add-exclude TOPIC`"),
-    TORN_TRANSACTIONS(
-            Status.OPEN,
-            "a failover would keep parts of transactions",
-            "enable consistent failover, and use `failover --consistent` in a disaster"),
-    NO_ORDER(
-            Status.OPEN,
-            "connectors could skip records, and records could lose their schemas",
-            "declare an order, and use `failover --consistent` in a disaster"),
     ORDER_INCOMPLETE(
             Status.OPEN,
             "the declared order omits these topics, or has entries that match none",

@@ -13,6 +13,8 @@ public enum Feature {
     GROUP_SYNC(true),
     ACL_SYNC(true),
     CONSISTENT_FAILOVER(true),
+    /** Has the permissions of {@link #CONSISTENT_FAILOVER}, without which a journal cannot switch itself on. */
+    AUTOMATIC_JOURNAL(false),
     /** Classic groups have no configs, and neither has a source before Kafka 4.0. */
     GROUP_CONFIGS(false),
     /** Checks, comparisons and repairs without which a mirror still replicates and fails over. */
@@ -33,7 +35,7 @@ public enum Feature {
 
     /** Returns the features of a mirror with default settings, as a set that the caller may change. */
     public static Set<Feature> defaults() {
-        return EnumSet.of(BASIC, GROUP_SYNC, GROUP_CONFIGS, SAFEGUARDS);
+        return EnumSet.of(BASIC, GROUP_SYNC, AUTOMATIC_JOURNAL, GROUP_CONFIGS, SAFEGUARDS);
     }
 
     /** Returns the features of a mirror, as a set that the caller may change. */
@@ -51,6 +53,8 @@ public enum Feature {
         }
         if (settings.consistentWindowMs() > 0) {
             features.add(CONSISTENT_FAILOVER);
+        } else if (!settings.consistentOff()) {
+            features.add(AUTOMATIC_JOURNAL);
         }
         return features;
     }

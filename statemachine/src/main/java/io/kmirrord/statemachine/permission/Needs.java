@@ -61,7 +61,8 @@ public record Needs(Role role, Scope scope, String mirror, Collection<String> to
         List<Grant> others = new ArrayList<>();
         for (Permission permission : permissions()) {
             boolean isRequired = permission.uses(role, scope).stream()
-                    .anyMatch(use -> use.feature().isRequired());
+                    .anyMatch(use ->
+                            use.feature().isRequired() && scope.features().contains(use.feature()));
             for (Resource resource : scope.resources(permission.target())) {
                 (isRequired ? required : others).addAll(missing(permission, resource, denied));
             }

@@ -256,7 +256,7 @@ public enum Permission {
     /** Returns the uses by a role that apply to the features of a scope; none if the role does not need this permission there. */
     public List<Use> uses(Role role, Scope scope) {
         return uses.stream()
-                .filter(use -> use.role() == role && scope.features().contains(use.feature()))
+                .filter(use -> use.role() == role && scope.has(use.feature()))
                 .toList();
     }
 

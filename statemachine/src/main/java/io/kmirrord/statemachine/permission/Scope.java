@@ -40,6 +40,12 @@ public record Scope(
         return Resource.prefix(Resource.Type.TRANSACTIONAL_ID, "kmirrord-" + stateTopic + "-");
     }
 
+    /** Returns whether the scope includes the permissions of a feature. */
+    boolean has(Feature feature) {
+        return features.contains(feature)
+                || (feature == Feature.CONSISTENT_FAILOVER && features.contains(Feature.AUTOMATIC_JOURNAL));
+    }
+
     /** Returns the narrowest ACL resources that cover a target; see {@link Coverage}. */
     public List<Resource> resources(Target target) {
         Resource.Type type = target.type();

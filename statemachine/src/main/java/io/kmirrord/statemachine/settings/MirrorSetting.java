@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.settings.ConfigSettings.OnShrink;
 import io.kmirrord.statemachine.settings.MirrorSettings.OnSourceDelete;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Every setting of a mirror, in the order of the generated {@code docs/reference/mirror-settings.md}. */
@@ -243,10 +244,10 @@ public final class MirrorSetting {
             1L << 40,
             "Maximum throughput at which each daemon reads from the source for verification");
 
-    static final Setting<Boolean> CONSISTENT = TABLE.flag(
+    static final Setting<Optional<Boolean>> CONSISTENT = TABLE.optionalFlag(
             MirrorSettings.CONSISTENT,
-            false,
-            "Whether the mirror records the source's transactions for a [consistent failover](consistent-failover.md)");
+            "Whether the mirror records the source's transactions for a [consistent failover](consistent-failover.md). If unset, it"
+                    + " starts to at the first transactional batch or ordered topic. `false` accepts torn transactions");
     static final Setting<Long> CONSISTENT_WINDOW = TABLE.number(
             "consistent.failover.window.ms",
             60_000,
@@ -262,7 +263,7 @@ public final class MirrorSetting {
                     "[Stages of topics](consistent-failover.md#order-schemas-data-and-offsets) that a consistent failover keeps in order, such as"
                             + " `_schemas>orders,db[.].*>connect-offsets`. `>` separates stages, `,` destination topic names and RE2 patterns, and `;`"
                             + " independent orders. A topic belongs to the stage that names it, otherwise to the first matching pattern; `.*`"
-                            + " takes only the remaining topics. A transaction belongs to the earliest stage that it writes to");
+                            + " takes only the remaining topics. A transaction belongs to the earliest stage that it writes to. If unset, it is derived from the names of schema and Connect topics");
 
     static final Setting<List<String>> CHECK_DISMISSED = TABLE.list()
             .optional(

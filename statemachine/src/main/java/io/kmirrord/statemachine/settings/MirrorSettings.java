@@ -27,7 +27,8 @@ import java.util.TreeSet;
  * @param onSourceDelete reaction to the deletion of a topic on the source
  * @param verify whether mirror partitions are compared with the source automatically, and how fast
  * @param ignoredNodes destination nodes that do not delay new topics while they are down
- * @param consistentWindowMs how far a consistent failover can go back; 0 if the mirror does not enable it
+ * @param consistentWindowMs how far a consistent failover can go back; 0 unless {@code consistent.failover} is true
+ * @param consistentOff whether that is false; if it is unset, the journal can switch itself on
  */
 public record MirrorSettings(
         SourceSettings source,
@@ -46,6 +47,7 @@ public record MirrorSettings(
         VerifySettings verify,
         Set<Integer> ignoredNodes,
         long consistentWindowMs,
+        boolean consistentOff,
         OrderSetting order,
         MarkSettings marks,
         ExcludedUsers excludedUsers) {
@@ -100,6 +102,7 @@ public record MirrorSettings(
                 VerifySettings.from(reader),
                 reader.get(MirrorSetting.IGNORED_NODES),
                 consistentWindowMs(reader),
+                reader.get(MirrorSetting.CONSISTENT).equals(Optional.of(false)),
                 reader.get(MirrorSetting.CONSISTENT_ORDER),
                 new MarkSettings(
                         reader.get(MirrorSetting.UNMARKED_STATE_LOGS), reader.get(MirrorSetting.UNMARKED_TOPICS)),
@@ -167,7 +170,7 @@ public record MirrorSettings(
 
     private static long consistentWindowMs(SettingsReader reader) {
         long windowMs = reader.get(MirrorSetting.CONSISTENT_WINDOW);
-        return reader.get(MirrorSetting.CONSISTENT) ? windowMs : 0;
+        return reader.get(MirrorSetting.CONSISTENT).orElse(false) ? windowMs : 0;
     }
 
     private static short factor(SettingsReader reader) {

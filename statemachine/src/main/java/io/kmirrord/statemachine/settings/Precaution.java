@@ -18,7 +18,6 @@ public enum Precaution {
     PERMISSIONS,
     TOPICS,
     CONFIGS,
-    TRANSACTIONS,
     ORDER,
     ACLS,
     USERS,
@@ -39,7 +38,8 @@ public enum Precaution {
     public static final String BROKER_KEY = "broker-settings:";
 
     /** Items of earlier releases, which {@link #DISMISSED} still accepts. */
-    private static final Set<String> FORMER = Set.of("min-isr", "state-logs", "offset-gap", "mark", "changelogs");
+    private static final Set<String> FORMER =
+            Set.of("transactions", "min-isr", "state-logs", "offset-gap", "mark", "changelogs");
 
     /** Returns the name for operators, such as {@code auto-create}. */
     public String word() {

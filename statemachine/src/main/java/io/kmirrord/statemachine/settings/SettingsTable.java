@@ -4,6 +4,7 @@ package io.kmirrord.statemachine.settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -56,6 +57,16 @@ public final class SettingsTable {
                         "true, false",
                         meaning,
                         reader -> reader.flag(key, byDefault));
+    }
+
+    /** As {@link #flag}, for a setting that the product decides unless it is set. */
+    Setting<Optional<Boolean>> optionalFlag(String key, String meaning) {
+        return word().add(
+                        key,
+                        "",
+                        "true, false",
+                        meaning,
+                        reader -> reader.optional(key, Optional.empty(), text -> Optional.of(Choices.bool(text))));
     }
 
     /** One of the constants of a type. */

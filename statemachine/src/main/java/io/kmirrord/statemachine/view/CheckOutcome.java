@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The response to a {@link DaemonRequest.CheckRequest}. Immutable.
  *
  * @param problems by the test that failed, as {@link SourceProbe} reads it
- * @param orderAdvice empty unless the mirror should declare an order of topics
+ * @param orderAdvice empty unless the mirror's declared order of topics is faulty
  * @param start empty if it was not requested, the source failed, or the daemon runs an earlier release
  */
 public record CheckOutcome(

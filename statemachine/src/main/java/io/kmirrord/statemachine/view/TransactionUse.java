@@ -2,7 +2,7 @@
 package io.kmirrord.statemachine.view;
 
 /**
- * How the source's transactions have used a topic. It is never withdrawn, so that a job that runs once a month stays covered. Immutable.
+ * The use of a topic by the source's transactions. It is never withdrawn, so that a job that runs once a month stays covered. Immutable.
  * Component names are those of the JSON.
  *
  * @param sinceGeneration of the mirror's definition: the record does not apply to a later mirror of the same name

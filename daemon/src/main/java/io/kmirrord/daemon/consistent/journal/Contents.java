@@ -18,6 +18,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,11 @@ public final class Contents {
     private static final class Chain {
         final List<Span> spans = new ArrayList<>();
         Round newest;
+
+        /** The last span without the rounds after its base. */
+        @Nullable
+        Span lastBase;
+
         List<TopicPartition> partitions = List.of();
 
         /** The entry that continues it; null after a lost one. */
@@ -129,23 +135,29 @@ public final class Contents {
                 .ifPresent(round -> add(continued == null ? started(round) : continued, entry, round));
     }
 
-    /** Returns the recording that a writer's first base continues, or a new one. */
+    /**
+     * Starts a writer's recording, which includes the one that it continues up to that one's last base. The writer reads the source again
+     * from there, and has all that happened since in one round. So the earlier rounds after that base remain a recording of their own:
+     * they can have the only recovery point.
+     */
     private Chain started(Round round) {
         Round.Base base = Objects.requireNonNull(round.base());
         Round.EntryId follows =
                 base.checkpoint() == null ? null : base.checkpoint().follows();
-        for (Chain chain : recordings) {
-            if (chain.last().id().equals(follows)
-                    && EntryRules.extend(History.partitions(base.topics()), chain.partitions)) {
-                chain.last().keepBase();
-                return chain;
+        Chain chain = new Chain(round);
+        for (Chain earlier : recordings) {
+            if (earlier.last().id().equals(follows)
+                    && EntryRules.extend(History.partitions(base.topics()), earlier.partitions)) {
+                chain.spans.addAll(earlier.spans.subList(0, earlier.spans.size() - 1));
+                chain.spans.add(Objects.requireNonNull(earlier.lastBase));
+                chain.partitions = earlier.partitions;
+                break;
             }
         }
         if (recordings.size() == MOST_RECORDINGS) {
             // The oldest can hold a recovery point, and the newest is in use.
             recordings.remove(MOST_RECORDINGS / 2);
         }
-        Chain chain = new Chain(round);
         recordings.add(chain);
         return chain;
     }
@@ -156,13 +168,10 @@ public final class Contents {
             chain.last().add(round, entry.end(), entry.bytes());
         } else {
             boolean same = !chain.spans.isEmpty() && chain.last().topics().equals(base.topics());
-            chain.spans.add(new Span(
-                    entry.id(),
-                    entry.offset(),
-                    entry.end(),
-                    entry.bytes(),
-                    round,
-                    same ? chain.last().topics() : base.topics()));
+            List<Round.Topic> topics = same ? chain.last().topics() : base.topics();
+            Supplier<Span> span = () -> new Span(entry.id(), entry.offset(), entry.end(), entry.bytes(), round, topics);
+            chain.spans.add(span.get());
+            chain.lastBase = span.get();
             chain.partitions = same ? chain.partitions : History.partitions(base.topics());
             chain.newest = round;
         }
@@ -189,7 +198,7 @@ public final class Contents {
 
     /** Returns the spans of all recordings. */
     public Stream<Span> spans() {
-        return recordings.stream().flatMap(chain -> chain.spans.stream());
+        return recordings.stream().flatMap(chain -> chain.spans.stream()).distinct();
     }
 
     private long memoryBytes() {

@@ -193,4 +193,9 @@ final class OffsetsLog {
     List<Offset> offsets() {
         return List.copyOf(offsets.values());
     }
+
+    /** Returns whether {@link #drain} would return a commit. */
+    boolean hasChanges() {
+        return !commits.isEmpty();
+    }
 }

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent.journal;
 
+import io.kmirrord.daemon.consistent.plan.Links;
 import io.kmirrord.daemon.consistent.plan.Round;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.GroupList;
 import io.kmirrord.daemon.sync.groups.GroupScope;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -23,7 +25,19 @@ final class Pages {
     /** The minimum interval between two optional bases. */
     private static final Duration LEAST_DISTANCE = Duration.ofSeconds(1);
 
+    /** Longer than {@link Coverage} takes to find that a topic was deleted. */
+    private static final Duration IDLE_AFTER = Duration.ofSeconds(6);
+
+    /** An idle source still gets rounds, because only they show records that the mirror does not replicate. */
+    private static final Duration MOST_IDLE = Duration.ofSeconds(15);
+
+    /** The outputs and the offsets of a transaction can be in different rounds. */
+    private static final int LINKED_ROUNDS = 100;
+
     final Recording recording;
+    private final Links links = new Links();
+    private boolean linked;
+    private long changedNanos = System.nanoTime();
 
     private final UUID writer = UUID.randomUUID();
     private final ClusterGroups destination;
@@ -88,6 +102,9 @@ final class Pages {
         boolean event = base == null
                 || round.ends().size() > base.ends().size()
                 || (sinceNanos >= LEAST_DISTANCE.toNanos() && isOutdated(base, round));
+        if (event || hasEvents(round) || hasMoved(round)) {
+            changedNanos = nowNanos;
+        }
         if (event || sinceNanos >= window.toNanos() / BASES_PER_WINDOW) {
             takeListing();
             lastBase = recording.withBase(round, destinationGroups);
@@ -129,12 +146,39 @@ final class Pages {
     /** The planner keeps a transaction, or an ordered record, only once the round after it is known. */
     private boolean isNew(Round round) {
         Round before = Objects.requireNonNull(last);
-        return advanced
-                || before.base() != null
-                || hasEvents(before)
-                || hasEvents(round)
-                || !round.ends().equals(before.ends())
-                || !round.floors().equals(before.floors());
+        return advanced || before.base() != null || hasEvents(before) || hasEvents(round) || hasMoved(round);
+    }
+
+    private boolean hasMoved(Round round) {
+        Round before = Objects.requireNonNull(last);
+        return !round.ends().equals(before.ends()) || !round.floors().equals(before.floors());
+    }
+
+    /** Returns for how long the next round can wait if nothing changes; zero unless the source is idle. */
+    Duration idleTime(Duration window) {
+        long nowNanos = System.nanoTime();
+        // An order keeps a base's records only once the next round is known, and a partition at a gap waits for current
+        // rounds.
+        if (nowNanos - changedNanos < IDLE_AFTER.toNanos()
+                || Objects.requireNonNull(last).base() != null
+                || !recording.overtaken().isEmpty()) {
+            return Duration.ZERO;
+        }
+        return Duration.ofNanos(
+                Math.clamp(baseNanos + window.toNanos() / BASES_PER_WINDOW - nowNanos, 0, MOST_IDLE.toNanos()));
+    }
+
+    /** Ends the idle state. */
+    void wake() {
+        changedNanos = System.nanoTime();
+    }
+
+    /** Returns the sets that the latest transactions connect; none if there has been no transaction since the last call. */
+    List<List<String>> takeSets(Scope scope) {
+        List<List<String>> sets = linked ? scope.sets(links) : List.of();
+        linked = false;
+        links.trim(written - LINKED_ROUNDS);
+        return sets;
     }
 
     private static boolean hasEvents(Round round) {
@@ -146,6 +190,8 @@ final class Pages {
     private void keep(Round round) {
         advanced = last != null && !last.ends().equals(round.ends());
         last = round;
+        links.add(round, recording.coverage.partitions(), written);
+        linked |= hasEvents(round);
         unwritten = JournalFormat.records(writer, written++, round);
     }
 

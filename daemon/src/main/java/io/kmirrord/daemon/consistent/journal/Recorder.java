@@ -19,17 +19,22 @@ import io.kmirrord.protocol.ChannelSecurity.Session;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.OffsetSpec;
 import io.kmirrord.protocol.TopicSelection;
+import io.kmirrord.statemachine.settings.OrderSetting;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,6 +61,7 @@ public final class Recorder implements AutoCloseable {
     private final Runnable discoverSoon;
     private final Thread thread;
     private final AtomicBoolean news = new AtomicBoolean();
+    private final AtomicReference<List<List<String>>> sets = new AtomicReference<>(List.of());
 
     /** Confined to the thread, like {@link #pages}. */
     private Optional<Outline> continued;
@@ -68,6 +74,7 @@ public final class Recorder implements AutoCloseable {
     private volatile Optional<String> problem = Optional.of("it is starting");
     private volatile boolean refusing;
     private volatile long roundMs;
+    private volatile long contactMs;
 
     /**
      * Starts recording.
@@ -109,6 +116,16 @@ public final class Recorder implements AutoCloseable {
     /** Returns whether the journal has received an entry since the last call that should not wait for the next periodic search. */
     public boolean takeNews() {
         return news.getAndSet(false);
+    }
+
+    /** Returns the wall clock time at which the source last responded, which is later than {@link #roundMs} while it is idle. */
+    public long contactMs() {
+        return contactMs;
+    }
+
+    /** Returns the sets of topics that the latest transactions connect, once. The journal has them too. */
+    public List<List<String>> takeSets() {
+        return sets.getAndSet(List.of());
     }
 
     /** Does not block. */
@@ -156,7 +173,7 @@ public final class Recorder implements AutoCloseable {
     private void recordOrRefuse() throws ProfileException {
         journal.storeRefusal();
         try {
-            record(scope().orElseThrow(() -> new NoAnswerException("no topic is replicated")));
+            record(currentScope());
         } catch (UnreadableRecord e) {
             pages = null;
             journal.refuse(e.reason());
@@ -258,31 +275,37 @@ public final class Recorder implements AutoCloseable {
         Recording recording = written.recording;
         Scope scope = first;
         Set<String> limited = limits.place(scope);
-        CompletableFuture<ClusterMetadata> metadata = source.client().metadata(recording.wanted(scope));
+        CompletableFuture<ClusterMetadata> metadata = null;
         long refreshedNanos = System.nanoTime();
+        boolean idle = false;
         written.flush(writer);
         while (!closed) {
             long startNanos = System.nanoTime();
             // The metadata requests also update the client's leaders.
-            boolean refresh = startNanos - refreshedNanos >= REFRESH.toNanos() && metadata.isDone();
-            if (refresh) {
-                scope = scope().orElseThrow(() -> new NoAnswerException("no topic is replicated"));
+            if (metadata == null && (idle || startNanos - refreshedNanos >= REFRESH.toNanos())) {
+                metadata = source.client().metadata(recording.wanted(scope));
+                refreshedNanos = startNanos;
+            }
+            ClusterMetadata listed = metadata == null ? null : arrived(metadata, idle ? REFRESH : Duration.ZERO);
+            if (listed != null) {
+                metadata = null;
+                scope = currentScope();
                 if (!scope.settings().source().equals(first.settings().source())) {
                     return;
                 }
                 recording.update(
-                        scope,
-                        new SourceListing(response(metadata), source.profile().policy()));
+                        scope, new SourceListing(listed, source.profile().policy()));
                 limited = limits.place(scope);
-                metadata = source.client().metadata(recording.wanted(scope));
-                refreshedNanos = startNanos;
+                Optional.of(written.takeSets(scope))
+                        .filter(some -> !some.isEmpty())
+                        .ifPresent(sets::set);
             }
             // The next recording takes its positions before this one's last round, so that no transaction is between
             // them.
             Pages next = recording.outdated().isEmpty()
                     ? written
                     : pages(scope, newRecording(scope, recording.series, source, admin));
-            round(scope, limited, written, session, refresh);
+            round(scope, limited, written, session, listed != null);
             written.flush(writer);
             if (recording.outdated().isPresent()) {
                 LOG.info(
@@ -294,13 +317,48 @@ public final class Recorder implements AutoCloseable {
             }
             problem = Optional.empty();
             roundMs = written.roundMs();
+            contactMs = roundMs;
             news.compareAndSet(false, written.takeNews());
-            pauseUntil(startNanos
-                    + Math.max(
-                            ROUND.toNanos(),
-                            ROUND_PER_PARTITION.toNanos()
-                                    * recording.coverage.partitions().size()));
+            int partitions = recording.coverage.partitions().size();
+            pauseUntil(startNanos + Math.max(ROUND.toNanos(), ROUND_PER_PARTITION.toNanos() * partitions));
+            idle = waitWhileIdle(scope, aligned(scope, limited), written, session);
         }
+    }
+
+    private Scope currentScope() {
+        return scope().orElseThrow(() -> new NoAnswerException("no topic is replicated"));
+    }
+
+    private static @Nullable ClusterMetadata arrived(CompletableFuture<ClusterMetadata> metadata, Duration wait) {
+        await(() -> metadata.handle((_, _) -> true).completeOnTimeout(false, wait.toMillis(), TimeUnit.MILLISECONDS));
+        return metadata.isDone() ? response(metadata) : null;
+    }
+
+    private static Predicate<TopicPartition> aligned(Scope scope, Set<String> limited) {
+        return partition -> limited.contains(partition.topic()) && scope.isAligned(partition);
+    }
+
+    /**
+     * A round lists every partition on the source several times, so an idle source is only polled for changes. Returns whether it has
+     * stayed idle until the next round is due.
+     */
+    private boolean waitWhileIdle(
+            Scope scope, Predicate<TopicPartition> aligned, Pages written, Recording.Session session) {
+        Duration time = written.idleTime(Duration.ofMillis(scope.settings().consistentWindowMs()));
+        long endNanos = System.nanoTime() + time.toNanos();
+        // An order keeps a record only once a round has seen it.
+        boolean ordered = !scope.settings().order().equals(OrderSetting.NONE);
+        for (long poll = 0; System.nanoTime() - endNanos < 0; poll++) {
+            boolean second = poll % REFRESH.dividedBy(ROUND) == 0;
+            if (session.hasChanges(aligned, ordered || second)
+                    || (second && currentScope().differsFrom(scope))) {
+                written.wake();
+                return false;
+            }
+            contactMs = calls.nowMs();
+            pauseUntil(Math.min(endNanos, System.nanoTime() + ROUND.toNanos()));
+        }
+        return time.isPositive();
     }
 
     private void round(Scope scope, Set<String> limited, Pages written, Recording.Session session, boolean withStarts) {
@@ -309,12 +367,7 @@ public final class Recorder implements AutoCloseable {
         if (written.takeAuditDue(window)) {
             session.audit();
         }
-        written.add(
-                session.next(
-                        partition -> limited.contains(partition.topic()) && scope.isAligned(partition),
-                        withStarts || written.isEmpty(),
-                        calls.nowMs()),
-                window);
+        written.add(session.next(aligned(scope, limited), withStarts || written.isEmpty(), calls.nowMs()), window);
         if (written.recording.coverage.partitions().size() > partitions) {
             discoverSoon.run();
         }

@@ -232,12 +232,38 @@ final class Recording {
                 done(nextStable, "last stable offsets").ifPresent(found -> stable.putAll(found.starts()));
                 nextStable = groups.stableEnds(coverage.led());
             }
+            takeReplicated(aligned, true);
+        }
+
+        /** Returns whether a response shows that a partition has changed on the destination. */
+        private boolean takeReplicated(Predicate<TopicPartition> aligned, boolean again) {
+            boolean changed = false;
             if (nextReplicated.isDone()) {
-                done(nextReplicated, "the destination's end offsets").ifPresent(replicated::putAll);
-                nextReplicated = destinationEnds.apply(
-                        coverage.partitions().stream().filter(aligned).collect(Collectors.toSet()));
+                Map<TopicPartition, Long> found =
+                        done(nextReplicated, "the destination's end offsets").orElse(Map.of());
+                changed = !replicated.entrySet().containsAll(found.entrySet());
+                replicated.putAll(found);
+                nextReplicated = again
+                        ? destinationEnds.apply(
+                                coverage.partitions().stream().filter(aligned).collect(Collectors.toSet()))
+                        : CompletableFuture.completedFuture(Map.of());
             }
             replicated.keySet().removeIf(aligned.negate());
+            return changed;
+        }
+
+        /**
+         * Returns whether an idle source has something for a round, without listing any partition on the source. What it reads belongs
+         * to the next round.
+         *
+         * @param thorough whether to check for commits and records outside of transactions too
+         */
+        boolean hasChanges(Predicate<TopicPartition> aligned, boolean thorough) {
+            scanners.readTransactions();
+            if (thorough) {
+                scanners.readOffsets(true);
+            }
+            return takeReplicated(aligned, thorough) || logs.transactions.hasChanges() || logs.offsets.hasChanges();
         }
 
         /**

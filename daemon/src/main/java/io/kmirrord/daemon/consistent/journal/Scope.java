@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent.journal;
 
+import io.kmirrord.daemon.consistent.plan.Links;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
@@ -11,6 +12,7 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import io.kmirrord.statetopic.Consistency;
+import io.kmirrord.statetopic.TopicOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -37,11 +39,11 @@ public record Scope(
 
     /** Reads a view, on its thread; empty if the mirror does not exist or its settings are invalid. */
     public static Optional<Scope> read(StateView view, String mirror) {
-        return Consistency.of(view, mirror)
-                .map(consistency -> of(view, mirror, view.mirror(mirror).orElseThrow(), consistency.settings()));
+        return Consistency.of(view, mirror).map(consistency -> of(view, mirror, consistency));
     }
 
-    private static Scope of(StateView view, String mirror, RecordValue.Mirror definition, MirrorSettings settings) {
+    /** As {@link #read}, for a caller that has read the mirror's {@link Consistency} from the same view. */
+    public static Scope of(StateView view, String mirror, Consistency consistency) {
         Map<String, DesiredTopic> topics = view.topics(mirror);
         Map<UUID, DesiredTopic> byId = new HashMap<>();
         topics.values().forEach(topic -> Optional.ofNullable(topic.topicId()).ifPresent(id -> byId.put(id, topic)));
@@ -54,7 +56,7 @@ public record Scope(
                         .ifPresent(state -> states.put(new TopicPartition(topic.topic(), id.partition()), state));
             }
         }
-        return new Scope(definition, settings, topics, states);
+        return new Scope(view.mirror(mirror).orElseThrow(), consistency.settings(), topics, states);
     }
 
     /** Returns the same without the order that the names of the topics suggest; empty if no such order applies. */
@@ -81,6 +83,14 @@ public record Scope(
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the sets of this mirror's topics that transactions connect. */
+    public List<List<String>> sets(Links links) {
+        return links.sets(topics.keySet(), settings.topicNames(), TopicOrder.NONE).stream()
+                .filter(Links.TopicSet::linked)
+                .map(Links.TopicSet::topics)
+                .toList();
+    }
+
     /** Returns whether there is anything to record. */
     public boolean isRecorded() {
         return settings.consistentWindowMs() > 0 && !running().isEmpty();
@@ -102,6 +112,13 @@ public record Scope(
     /** Returns whether another {@link #selection} has the same source cluster. */
     boolean hasSourceOf(String selection) {
         return selection.startsWith(definition.sourceClusterId() + "/");
+    }
+
+    /** Returns whether a recording must follow a change from another state of the mirror. */
+    boolean differsFrom(Scope other) {
+        return !definition.equals(other.definition)
+                || !topics.equals(other.topics)
+                || states.keySet().stream().anyMatch(one -> isAligned(one) != other.isAligned(one));
     }
 
     /** Returns whether a partition is known to hold the source's batches and no others. */

@@ -62,13 +62,10 @@ final class SourceLogs {
         ClusterMetadata metadata = response(client.metadata(TopicSelection.names(TRANSACTIONS, OFFSETS)));
         List<TopicPartition> transactionLogs = partitions(metadata, TRANSACTIONS);
         List<TopicPartition> offsetLogs = partitions(metadata, OFFSETS);
-        if (transactionLogs.isEmpty()) {
-            throw new NoAnswerException("the source has no topic " + TRANSACTIONS
-                    + ": no transactional producer has used it yet, or it is not an Apache Kafka cluster");
-        }
         // Transactions that are prepared before these positions remain unknown. Everything below is read after them.
-        Map<TopicPartition, Long> from =
-                response(LogScanner.offsets(SOURCE, client, transactionLogs, OffsetSpec.latest()));
+        Map<TopicPartition, Long> from = transactionLogs.isEmpty()
+                ? Map.of()
+                : response(LogScanner.offsets(SOURCE, client, transactionLogs, OffsetSpec.latest()));
         LogStarts stable = offsetLogs.isEmpty()
                 ? new LogStarts(Map.of(), Map.of())
                 : response(groups.stableEnds(Set.copyOf(offsetLogs)));
@@ -179,21 +176,28 @@ final class SourceLogs {
     /** @param metadata the client's latest, with both internal topics */
     Scanners open(WireClient client, ClusterMetadata metadata) {
         return new Scanners(
+                client,
                 new LogScanner(SOURCE, client, metadata, transactionPositions),
                 new LogScanner(SOURCE, client, metadata, offsetPositions));
     }
 
     /** Reads the logs over one connection. After a failure, it must be closed. */
     final class Scanners implements AutoCloseable {
+        private final WireClient client;
         private final LogScanner transactionScanner;
         private final LogScanner offsetScanner;
 
-        private Scanners(LogScanner transactionScanner, LogScanner offsetScanner) {
+        private Scanners(WireClient client, LogScanner transactionScanner, LogScanner offsetScanner) {
+            this.client = client;
             this.transactionScanner = transactionScanner;
             this.offsetScanner = offsetScanner;
         }
 
+        /** A source without a transaction log has no transactions, but each round must show that it still has no log. */
         void readTransactions() {
+            if (transactionPositions.isEmpty()) {
+                checkPartitions(response(client.metadata(TopicSelection.names(TRANSACTIONS))));
+            }
             read(transactionScanner, transactionPositions, transactions::take);
         }
 

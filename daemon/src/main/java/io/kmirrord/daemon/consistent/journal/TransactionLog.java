@@ -154,4 +154,9 @@ final class TransactionLog {
         return Stream.concat(unnamed.values().stream(), pending.values().stream())
                 .toList();
     }
+
+    /** Returns whether {@link #drain} would return a transaction. */
+    boolean hasChanges() {
+        return !prepared.isEmpty() || !completed.isEmpty();
+    }
 }

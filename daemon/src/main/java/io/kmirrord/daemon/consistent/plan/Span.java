@@ -20,7 +20,6 @@ public final class Span {
     private final long[] ends;
     private final long[] floors;
     private final long[] starts;
-    private final long baseEnd;
 
     /** The partitions that its transactions write to. */
     private final BitSet written = new BitSet();
@@ -39,7 +38,6 @@ public final class Span {
         this.id = id;
         this.offset = offset;
         this.topics = topics;
-        baseEnd = end;
         atMs = base.atMs();
         absent = Objects.requireNonNullElse(state.absent(), Map.of());
         ends = array(base.ends());
@@ -60,13 +58,6 @@ public final class Span {
         end = roundEnd;
         bytes += roundBytes;
         lastMs = round.atMs();
-    }
-
-    /** Drops all rounds but the base, because the next writer has read their part of the source again. */
-    public void keepBase() {
-        rounds = 1;
-        end = baseEnd;
-        lastMs = atMs;
     }
 
     public Round.EntryId id() {

@@ -18,8 +18,6 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +38,6 @@ public final class ReadinessJob {
 
     private final MirrorCalls calls;
     private final ReplicaDrift replicas;
-    private final Set<String> transactional = ConcurrentHashMap.newKeySet();
     private ReadinessFacts evaluated = ReadinessFacts.NONE;
     private long evaluatedNanos;
     private long pauseNanos;
@@ -140,8 +137,7 @@ public final class ReadinessJob {
                 throw new IllegalArgumentException("the coordinator does not evaluate " + item.word());
             case TOPICS -> new ForgottenTopics(reads).item();
             case CONFIGS -> new ConfigRules(reads, replicas).configs();
-            case TRANSACTIONS -> new ConsistencyRules(reads, transactional).transactions();
-            case ORDER -> new ConsistencyRules(reads, transactional).order();
+            case ORDER -> new ConsistencyRules(reads).order();
             case ACLS -> new AclRules(reads).acls();
             case USERS -> new AccountRules(reads).users();
             case BROKER_SETTINGS -> new BrokerRules(reads).settings();

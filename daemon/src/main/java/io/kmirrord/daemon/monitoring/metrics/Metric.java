@@ -32,7 +32,7 @@ public enum Metric {
             Kind.GAUGE,
             "kmirrord_mirror_consistent_recovery_point",
             "1 if the latest search found a recovery point for a consistent failover and is recent, else 0; published by the"
-                    + " coordinator while the mirror has consistent.failover=true and running topics",
+                    + " coordinator while the mirror needs its journal and has running topics",
             "mirror"),
     RECOVERY_POINT_AGE(
             Kind.GAUGE,

@@ -115,7 +115,7 @@ class JournalFormatTest {
     }
 
     @Test
-    void aWriterContinuesFromTheLastBaseOfAnother() {
+    void aWriterContinuesFromTheLastBaseOfAnotherWhoseLaterRoundsRemainUsable() {
         write(FIRST, 0, true);
         write(FIRST, 1, false);
         write(FIRST, 2, true);
@@ -124,7 +124,7 @@ class JournalFormatTest {
                 .forEach(this::take);
         write(SECOND, 1, false);
         write(FIRST, 4, false);
-        assertThat(times()).containsExactly(List.of(10L, 11L, 12L, 20L, 21L));
+        assertThat(times()).containsExactly(List.of(10L, 11L, 12L, 20L, 21L), List.of(10L, 11L, 12L, 13L, 14L));
     }
 
     @Test

@@ -103,22 +103,10 @@ final class ReadinessJobTest {
     }
 
     @Test
-    void transactionsStayOpenAfterTheirProducerHasExpired() {
-        topic("plain", Desired.MIRRORING);
-        expect(Precaution.TRANSACTIONS, Risk.NONE);
-        site.destination.delete("plain");
-        expect(Precaution.TRANSACTIONS, Risk.DESTINATION_UNREAD, "plain");
-        site.destination.transactions("orders");
-        expect(Precaution.TRANSACTIONS, Risk.TORN_TRANSACTIONS, "orders");
-        site.destination.transactions();
-        set(expect(Precaution.TRANSACTIONS, Risk.TORN_TRANSACTIONS, "orders").settings());
-        expect(Precaution.TRANSACTIONS, Risk.NONE);
-    }
-
-    @Test
-    void anOrderMustIncludeLaterTopics() {
+    void aDeclaredOrderMustIncludeLaterTopics() {
         topic("connect-offsets", Desired.MIRRORING);
-        set(expect(Precaution.ORDER, Risk.NO_ORDER, "connect-offsets").settings());
+        expect(Precaution.ORDER, Risk.NONE);
+        set(Map.of("consistent.failover.order", ".*>connect-offsets", "check.dismissed", "transactions"));
         expect(Precaution.ORDER, Risk.NONE);
         topic("_schemas", Desired.MIRRORING);
         expect(Precaution.ORDER, Risk.ORDER_INCOMPLETE, "_schemas");
@@ -127,10 +115,10 @@ final class ReadinessJobTest {
     @Test
     void aDeadSourceHidesNothingAndMakesNothingReady() {
         topic("connect-offsets", Desired.MIRRORING);
-        site.destination.transactions("orders");
+        set(Map.of("consistent.failover.order", "orders>other"));
         site.source.fail(new IllegalStateException("down"));
         expect(Precaution.USERS, Risk.SOURCE_UNAVAILABLE);
-        assertThat(job.summary().open()).containsExactly("transactions", "order", "auto-create", "drill");
+        assertThat(job.summary().open()).containsExactly("order", "auto-create", "drill");
         assertThat(job.summary().unknown())
                 .containsExactly("topics", "acls", "users", "broker-settings", "quotas", "failback", "switchover");
     }
