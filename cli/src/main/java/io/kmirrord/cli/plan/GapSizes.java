@@ -8,6 +8,7 @@ import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.StreamsTopics;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import io.kmirrord.statetopic.PartitionProgress;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,14 +58,21 @@ public record GapSizes(Map<PartitionId, PartitionProgress> reports, long nowMs, 
         if (sourceStays && known.stream().allMatch(report -> report.sourceAwaySinceMs() < 0)) {
             return 0;
         }
-        long rewindMs = MirrorSettings.usable(facts.definition().config())
-                .map(MirrorSettings::consistentWindowMs)
-                .orElse(0L);
+        long rewindMs = rewindMs(facts);
         return rounded(confirmedLoss
                 + known.stream()
                         .mapToDouble(report -> needed(report, rewindMs))
                         .max()
                         .orElseThrow());
+    }
+
+    /** The window counts whatever the mirror's settings say about the journal, because the coordinator can have switched it on. */
+    private static long rewindMs(MirrorSnapshot facts) {
+        Map<String, String> config = new HashMap<>(facts.definition().config());
+        config.put(MirrorSettings.CONSISTENT, "true");
+        return MirrorSettings.usable(config)
+                .map(MirrorSettings::consistentWindowMs)
+                .orElse(0L);
     }
 
     /** The lag counts twice, so that a reader that had reached the source's last known end is well inside the gap. */

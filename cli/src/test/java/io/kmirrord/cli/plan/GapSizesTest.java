@@ -101,7 +101,7 @@ final class GapSizesTest {
     void eachTopicGetsTheSizeOfItsBusiestPartitionInAFailoverAndADrill() {
         report("orders", 1, 200_000, 1_000, 600_000);
         assertThat(written(DesiredStateVerb.FAILOVER))
-                .isEqualTo(Map.of("orders", 7 * MILLION, "users", MILLION, CHANGELOG, 0L))
+                .isEqualTo(Map.of("orders", 8 * MILLION, "users", MILLION, CHANGELOG, 0L))
                 .isEqualTo(written(DesiredStateVerb.DRILL));
     }
 
@@ -109,7 +109,7 @@ final class GapSizesTest {
     void theSizeGrowsWithTheSilenceEvenIfThisHostsClockIsBehind() {
         report("orders", 0, 0, 1_000, 86_400_000);
         assertThat(written(DesiredStateVerb.FAILOVER, derived(DesiredStateVerb.FAILOVER, 0)))
-                .containsEntry("orders", 865 * MILLION);
+                .containsEntry("orders", 866 * MILLION);
     }
 
     @Test
@@ -143,6 +143,6 @@ final class GapSizesTest {
         written(DesiredStateVerb.FAILOVER)
                 .forEach((topic, size) ->
                         assertThat(request.gapOf(topic)).as(topic).isEqualTo(size));
-        assertThat(rewinding(30 * MILLION).gapOf("orders")).isEqualTo(37 * MILLION);
+        assertThat(rewinding(30 * MILLION).gapOf("orders")).isEqualTo(38 * MILLION);
     }
 }
