@@ -9,6 +9,9 @@ import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Site;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Takeover;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
@@ -18,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -108,8 +112,15 @@ final class FormerSourceIT {
         eventually(() -> assertThat(run(ExitCode.OK, "east list")).contains("rejects writes to: orders"));
         assertThat(accepts(east, "orders")).isFalse();
 
+        // A frozen source gives the command no evidence, so the coordinator decides.
+        west.cluster().nodes().forEach(KafkaNode::pause);
+        run(ExitCode.OK, "east failover west --topics drilled");
+        RecordKey drilled = new RecordKey.Takeover("west", "drilled");
+        eventually(() -> assertThat(east.mirrors().<Optional<RecordValue>>read(view -> view.get(drilled)))
+                .map(value -> ((Takeover) value).verdict())
+                .contains(Takeover.Verdict.CLOSE));
+        west.cluster().nodes().forEach(KafkaNode::resume);
         // Once west has closed this topic, it has also read the old failover of the others again.
-        run(ExitCode.OK, "east failover west --topics drilled --yes --accept SOURCE_RUNNING");
         eventually(() -> assertThat(accepts(west, "drilled")).isFalse());
         assertThat(TOPICS.stream().filter(topic -> !accepts(west, topic))).containsExactly("drilled");
 
