@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.stage.MirroredTopics;
 import io.kmirrord.statemachine.view.DaemonRequest.LeaderProbe;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RespondingLeaders;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
@@ -127,9 +128,7 @@ public record TakeoverPlan(
      */
     public Source source(Collection<RecordValue.Outcome> outcomes, int asked) {
         long responding = outcomes.stream()
-                .map(outcome -> outcome.details().getOrDefault(LeaderProbe.PARTITIONS, ""))
-                .filter(count -> count.matches("[0-9]{1,9}"))
-                .mapToLong(Long::parseLong)
+                .mapToLong(outcome -> RespondingLeaders.of(outcome).partitions())
                 .sum();
         if (outcomes.stream().anyMatch(outcome -> !outcome.done())) {
             // One host can have lost a source from which the others keep fetching.

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What a source shows after it was failed over, and how it is reopened. */
+/** Tests the finding of a source that was failed over, and the command that reopens it. */
 final class ClosedSourceTest {
 
     private static final Hold HOLD = Hold.ofFailover(5, "west", "east-id");

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a source does with one of its topics after reading a cluster that mirrors it (I31). Closing the active cluster is the worst
+ * The action of a source on one of its topics after reading a cluster that mirrors it (I31). Closing the active cluster is the worst
  * outcome, so any doubt leaves the topic open. Pure.
  */
 sealed interface Closure {

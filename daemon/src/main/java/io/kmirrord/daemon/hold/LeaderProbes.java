@@ -15,6 +15,7 @@ import io.kmirrord.protocol.WireClient;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.DaemonRequest.LeaderProbe;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
+import io.kmirrord.statemachine.view.RespondingLeaders;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
@@ -148,11 +149,7 @@ public final class LeaderProbes implements StateTopic.Listener, AutoCloseable {
 
         private Optional<Outcome> outcome(boolean done, String message, int partitions) {
             return Optional.of(new Outcome(
-                    done,
-                    message,
-                    nodeId,
-                    System.currentTimeMillis(),
-                    Map.of(LeaderProbe.PARTITIONS, Integer.toString(partitions))));
+                    done, message, nodeId, System.currentTimeMillis(), new RespondingLeaders(partitions).details()));
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What another cluster has last recorded of a topic that it mirrors from this one. Immutable.
+ * Another cluster's latest state of a topic that it mirrors from this one. Immutable.
  *
  * @param destination the id of that cluster
  * @param generation of the mirror topic

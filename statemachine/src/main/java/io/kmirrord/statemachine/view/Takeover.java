@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public record Takeover(long generation, Verdict verdict, int restores, long atMs) implements RecordValue.Dated {
 
-    /** What the failover found of its source. The names are stored. */
+    /** The failover's evidence about its source. The names are stored. */
     public enum Verdict {
         /** The source did not respond, or the operator knew that it was running. */
         CLOSE,
