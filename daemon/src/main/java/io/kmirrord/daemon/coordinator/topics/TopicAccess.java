@@ -12,6 +12,7 @@ import io.kmirrord.daemon.sync.acls.LocalAccess;
 import io.kmirrord.daemon.sync.acls.RestrictionRecords;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.permission.Grantee;
+import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statetopic.access.AclIndex;
@@ -115,7 +116,9 @@ record TopicAccess(
         wider().forEach((topic, remedy) -> {
             if (created.contains(topic)) {
                 String fact = "principals whom the source denies could read it on the destination";
-                String consent = "to mirror such topics regardless, start them with `--accept WIDER_ACCESS`";
+                String consent =
+                        "to mirror such topics regardless, start them with `--accept WIDER_ACCESS`, or give the mirror "
+                                + AclSettings.WIDER_ACCESS + "=true";
                 // A summary would cut the commands off.
                 String summary =
                         "follow the advice of `mirrorctl describe " + calls.mirror() + " --all`, or " + consent;
