@@ -201,6 +201,17 @@ final class InheritedSitesTest {
     }
 
     @Test
+    void aSyncWithoutRulesIsCompleteOnceTheNarrowedAclsExist() {
+        config.remove("acls.include");
+        set(Map.of());
+        source.fakeAcls().put(allow(AclOperation.WRITE, "*", PatternType.LITERAL));
+
+        assertThat(expect(Precaution.ACLS, Risk.ACLS_MISSING).settings()).isEmpty();
+        site.acls.put(WRITE);
+        expect(Precaution.ACLS, Risk.NONE);
+    }
+
+    @Test
     void noGrantIsPrintedThatTheSourceDeniesOrThatCouldLockOutTheDaemons() {
         AclBinding deny =
                 FakeAcls.acl(ResourceType.TOPIC, "orders", "User:*", AclOperation.WRITE, AclPermissionType.DENY);

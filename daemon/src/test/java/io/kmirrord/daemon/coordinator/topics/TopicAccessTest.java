@@ -4,25 +4,35 @@ package io.kmirrord.daemon.coordinator.topics;
 import static io.kmirrord.daemon.fake.FakeAcls.acl;
 import static io.kmirrord.daemon.fake.FakeAcls.read;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
+import io.kmirrord.daemon.coordinator.job.SourceAccess;
+import io.kmirrord.daemon.coordinator.job.SourceCalls;
+import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.fake.FakeAcls;
 import io.kmirrord.daemon.sync.acls.AclRefusal;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Rejection;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.testkit.process.Poll;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclBinding;
@@ -166,6 +176,42 @@ final class TopicAccessTest {
         RecordValue.Outcome outcome = start(false);
 
         assertThat(outcome.done()).as(outcome.message()).isTrue();
+    }
+
+    @Test
+    void aFailbackAndItsCheckAlsoCreateATopicThatTheyCannotRestrict() {
+        site.acls.refuse(NO_AUTHORIZER);
+        site.source.topic("old", new UUID(2, 2), 1);
+        site.destination.topic("old", new UUID(2, 2), 1);
+        MirrorCalls calls = site.calls();
+        MirrorFacts facts = site.states.facts("m");
+        DaemonRequest.StartRequest request = new DaemonRequest.StartRequest(
+                List.of(), List.of(), 100, false, false, 0, DaemonRequest.StartRequest.EARLIEST, 0);
+        StartPlan plan = Objects.requireNonNull(StartPlan.of(
+                        facts,
+                        request,
+                        StartScope.of(facts.definition(), request),
+                        SourceTopics.of(calls.source().allTopics()),
+                        site.destination.topics(Set.of("a", "old")).join(),
+                        Map.of(),
+                        Set.of())
+                .plan());
+        FormerMirror former = new FormerMirror(Map.of(), false, Map.of(), Map.of());
+        SourceAccess reversed = (SourceAccess) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {SourceAccess.class},
+                (_, method, arguments) -> method.getName().equals("formerMirrors")
+                        ? CompletableFuture.completedFuture(Map.of("old", former))
+                        : method.invoke(site.source, arguments));
+        MirrorCalls failback = new MirrorCalls(
+                calls.parts(), calls.state(), new SourceCalls(reversed, calls.state()), calls.heartbeats());
+
+        assertThat(StartAccess.require(failback, facts, plan, false, false).accepted())
+                .isTrue();
+        assertThat(StartAccess.require(calls, facts, plan, false, true).accepted())
+                .isTrue();
+        assertThatThrownBy(() -> StartAccess.require(calls, facts, plan, false, false))
+                .hasMessageContaining("topic 'a'");
     }
 
     @Test
