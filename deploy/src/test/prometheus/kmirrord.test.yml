@@ -115,24 +115,6 @@ tests:
           - labels: 'ALERTS{alertname="KmirrordSourceAway",alertstate="firing",mirror="west",severity="critical"}'
             value: 1
 
-  - name: KmirrordFormerSource
-    interval: 30s
-    input_series:
-      - *scraped
-      # A failover whose verdict is decided within seconds is seen by one scrape at most.
-      - series: 'kmirrord_findings{code="FORMER_SOURCE",reason="OPEN_AFTER_FAILOVER",mirror="west",instance="e1:9464"}'
-        values: '_ _ 2 stale'
-      - series: 'kmirrord_findings{code="FORMER_SOURCE",reason="CLOSED_BY_FAILOVER",mirror="west",instance="e1:9464"}'
-        values: '_x6 2x10'
-    promql_expr_test:
-      - eval_time: 2m
-        expr: ALERTS{alertstate="firing"}
-      - eval_time: 5m
-        expr: ALERTS{alertstate="firing"}
-        exp_samples:
-          - labels: 'ALERTS{alertname="KmirrordFormerSource",alertstate="firing",mirror="west",severity="critical"}'
-            value: 1
-
   - name: KmirrordSwitchoverUnfinished
     interval: 30s
     input_series:
@@ -151,6 +133,24 @@ tests:
         expr: ALERTS{alertstate="firing"}
         exp_samples:
           - labels: 'ALERTS{alertname="KmirrordSwitchoverUnfinished",alertstate="firing",mirror="west",severity="critical"}'
+            value: 1
+
+  - name: KmirrordFormerSource
+    interval: 30s
+    input_series:
+      - *scraped
+      # A failover whose verdict is decided within seconds is seen by one scrape at most.
+      - series: 'kmirrord_findings{code="FORMER_SOURCE",reason="OPEN_AFTER_FAILOVER",mirror="west",instance="e1:9464"}'
+        values: '_ _ 2 stale'
+      - series: 'kmirrord_findings{code="FORMER_SOURCE",reason="CLOSED_BY_FAILOVER",mirror="west",instance="e1:9464"}'
+        values: '_x6 2x10'
+    promql_expr_test:
+      - eval_time: 2m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 5m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordFormerSource",alertstate="firing",mirror="west",severity="critical"}'
             value: 1
 
   - name: KmirrordRpoAtRisk
