@@ -88,7 +88,7 @@ final class EachSetIT {
                             "still read-only: stock",
                             "active members on the destination: auditor",
                             "salvaged and truncated",
-                            "`mirrorctl --cluster west failover east --yes --accept SOURCE_RUNNING,TORN_TRANSACTIONS`");
+                            "`mirrorctl --cluster west failover east --yes --accept TORN_TRANSACTIONS`");
         }
         assertThat(offset(standby, "forwarder", CLICKS))
                 .as("its output after the recovery point was truncated")
