@@ -9,6 +9,8 @@
 # * Unlike MirrorMaker 2, mirror west also syncs WRITE and ALL, except on the topic * and on names and prefixes
 #   that cover kmirrord's topics or the own topics of east. Once it runs, `mirrorctl check west` names those ACLs,
 #   and the missing ones on groups and transactional ids.
+# * Mirror west also excludes mm2.*\.internal, .*\.checkpoints\.internal, heartbeats, .*\.heartbeats, because
+#   MirrorMaker 2 gives its own topics such names. Remove a pattern that matches an application's topic.
 #
 # PROPERTY                               BECOMES        WHERE, OR WHY
 # east.producer.compression.type         no equivalent  batches are replicated unchanged, with their compression and transactions

@@ -130,6 +130,13 @@ final class ConnectorFlows {
         for (int i = 2; flow.source().equals(target) || values.containsKey(flow.prefix() + "enabled"); i++) {
             flow = new Flow(base + "-" + i, target);
         }
+        if (!flow.source().equals(connector.source())) {
+            note(
+                    flow,
+                    "The name of mirror " + flow.name()
+                            + " was chosen by the conversion, because the source's alias is empty,"
+                            + " is used twice or is not a valid name.");
+        }
         aliases.put(flow.source(), connector.source());
         clusters.add(flow.source());
         clusters.add(target);

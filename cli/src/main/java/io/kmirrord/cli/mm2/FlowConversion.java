@@ -41,7 +41,10 @@ record FlowConversion(
         properties.ofFlow(flow, "enabled", "mirror " + flow.name());
         var settings = new TreeMap<String, String>();
         var topics =
-                patterns("topics", properties.ofFlow(flow, "topics", "topics").orElse(ALL));
+                patterns("topics", properties.ofFlow(flow, "topics", "topics").orElseGet(() -> {
+                    note("has all topics, the default of MirrorMaker 2.");
+                    return ALL;
+                }));
         var excludes =
                 withOldName("topics.exclude", "topics.blacklist", "exclude").map(text -> patterns("exclude", text));
         groups(settings);
@@ -70,34 +73,62 @@ record FlowConversion(
         if (topics.stream().allMatch(Names::isTopic)) {
             return given.orElse(List.of());
         }
-        var excludes = new ArrayList<>(given.orElse(REPLICAS));
-        excludes.addAll(OWN_TOPICS);
-        cycles.ifPresent(prefix -> excludes.add(prefix.replace(".", "\\.") + ".*"));
-        return excludes.stream().distinct().toList();
+        var excludes = new ArrayList<>(given.orElse(List.of()));
+        if (given.isEmpty()) {
+            exclude(excludes, REPLICAS, "as MirrorMaker 2 does by default");
+        }
+        exclude(excludes, OWN_TOPICS, "because MirrorMaker 2 gives its own topics such names");
+        cycles.ifPresent(prefix -> exclude(
+                excludes,
+                List.of(prefix.replace(".", "\\.") + ".*"),
+                "because MirrorMaker 2 replicates the topics of " + flow.target() + " under that prefix"));
+        return excludes;
+    }
+
+    private void exclude(List<String> excludes, List<String> patterns, String why) {
+        var added =
+                patterns.stream().filter(pattern -> !excludes.contains(pattern)).toList();
+        if (!added.isEmpty()) {
+            excludes.addAll(added);
+            note("also excludes " + String.join(", ", added) + ", " + why
+                    + ". Remove a pattern that matches an application's topic.");
+        }
+    }
+
+    private void note(String predicate) {
+        notes.add("Mirror " + flow.name() + " " + predicate);
     }
 
     private void groups(Map<String, String> settings) {
         var included = patterns(
                 "groups.include",
                 properties.ofFlow(flow, "groups", "groups.include").orElse(ALL));
-        var exclude = withOldName("groups.exclude", "groups.blacklist", "groups.exclude")
-                .orElse(DEFAULT_GROUPS_EXCLUDE);
+        var exclude = withOldName("groups.exclude", "groups.blacklist", "groups.exclude");
         var synced = flag("sync.group.offsets.enabled", SYNCED, false);
         var translated = flag("emit.checkpoints.enabled", SYNCED, true);
         if (included.isEmpty() || !(synced || translated)) {
             settings.put("groups.exclude", ALL);
+            note("excludes all groups, because MirrorMaker 2 neither synced nor translated their offsets.");
             List.of("sync.group.offsets.enabled", "emit.checkpoints.enabled", "groups")
                     .forEach(key -> properties.settle(flow, key, PropertyResult.takenOver(NOT_SYNCED)));
             List.of("groups.exclude", "groups.blacklist", "sync.group.offsets.interval.seconds")
                     .forEach(key -> properties.settle(flow, key, PropertyResult.notNeeded(NOT_SYNCED)));
             return;
         }
+        if (!synced) {
+            note(
+                    "syncs group offsets, although MirrorMaker 2 only wrote checkpoints. To sync none, set groups.exclude to .*");
+        }
+        if (exclude.isEmpty()) {
+            note("excludes the groups " + DEFAULT_GROUPS_EXCLUDE
+                    + ", as MirrorMaker 2 does by default. Remove connect-.* if sink connectors will fail over.");
+        }
         if (included.contains(ALL)) {
             properties.settle(flow, "groups", PropertyResult.notNeeded("all groups are included by default"));
         } else {
             settings.put("groups.include", String.join(",", included));
         }
-        var excluded = patterns("groups.exclude", exclude);
+        var excluded = patterns("groups.exclude", exclude.orElse(DEFAULT_GROUPS_EXCLUDE));
         if (excluded.isEmpty()) {
             properties.settle(flow, "groups.exclude", PropertyResult.notNeeded("no group is excluded by default"));
         } else {
@@ -206,7 +237,12 @@ record FlowConversion(
     private void seconds(String key, String setting, Map<String, String> settings) {
         properties.ofFlow(flow, key, setting).ifPresent(value -> {
             if (value.matches("[0-9]{1,18}")) {
-                settings.put(setting, Math.max(1, Math.min(DAY_SECONDS, Long.parseLong(value))) + "000");
+                long seconds = Math.clamp(Long.parseLong(value), 1, DAY_SECONDS);
+                settings.put(setting, seconds + "000");
+                if (seconds != Long.parseLong(value)) {
+                    note("has " + setting + "=" + seconds + "000, the accepted value that is closest to " + value
+                            + " s.");
+                }
             } else {
                 properties.settle(
                         flow,

@@ -77,20 +77,29 @@ public record Mm2Migration(
         var mirrors = new ArrayList<MirrorDefinition>();
         var profiles = new LinkedHashMap<String, String>();
         Set<String> naming = new LinkedHashSet<>();
-        var where = keepPrefix ? TopicNames.PREFIX : "mirror topics keep their names, unless you pass --keep-prefix";
         int unprefixed = 0;
         for (var flow : flows) {
-            var policy = properties.ofFlow(flow, "replication.policy.class", where);
+            var policy = Policy.of(properties, flow);
+            var where = policy.isDefault()
+                    ? (keepPrefix ? TopicNames.PREFIX : "mirror topics keep their names, unless you pass --keep-prefix")
+                    : "mirror topics keep their names";
+            properties.settle(flow, Policy.KEY, PropertyResult.takenOver(where));
             String prefix = prefix(input, properties, flow, where);
-            var keepsNames = policy.orElse("").endsWith("IdentityReplicationPolicy") || prefix.isEmpty();
+            var keepsNames = policy.isIdentity() || (policy.isDefault() && prefix.isEmpty());
             var names = keepPrefix && !keepsNames ? prefixed(file, flow, policy, prefix) : TopicNames.SAME;
             unprefixed += names.hasPrefix() ? 0 : 1;
-            naming.add(names.hasPrefix() ? prefixedNames(flow, prefix) : names(flow, keepsNames, prefix));
+            if (!keepsNames && !policy.isDefault()) {
+                naming.add(unknownNames(flow, policy));
+            } else {
+                naming.add(names.hasPrefix() ? prefixedNames(flow, prefix) : names(flow, keepsNames, prefix));
+            }
             // Read from a copy, because the properties of the reverse flow are not converted.
+            var copy = new Mm2Properties(text, input.values());
             Optional<String> cycles = enabled.stream()
-                    .filter(other -> !keepsNames && flow.isReverseOf(other))
+                    .filter(other ->
+                            flow.isReverseOf(other) && Policy.of(copy, other).isDefault())
                     .findFirst()
-                    .map(reverse -> prefix(input, new Mm2Properties(text, input.values()), reverse, where))
+                    .map(reverse -> prefix(input, copy, reverse, where))
                     .filter(Names::isTopic);
             var mirror = new FlowConversion(properties, flow, cycles, names, notes).mirror();
             mirrors.add(mirror);
@@ -113,6 +122,33 @@ public record Mm2Migration(
                 profiles,
                 notes,
                 input.labelled(properties.fates(new UnconvertedProperties(target, flows, properties.clusters()))));
+    }
+
+    /** The class that names the topics of a flow on its target. */
+    private record Policy(String name) {
+        static final String KEY = "replication.policy.class";
+
+        static Policy of(Mm2Properties properties, Flow flow) {
+            return new Policy(properties.ofFlow(flow, KEY, "").orElse(""));
+        }
+
+        boolean isDefault() {
+            return name.isEmpty() || name.equals("org.apache.kafka.connect.mirror.DefaultReplicationPolicy");
+        }
+
+        /** Other classes have the same simple name as that of AWS's samples, and rename topics. */
+        boolean isIdentity() {
+            return name.endsWith("IdentityReplicationPolicy")
+                    || name.equals("com.amazonaws.kafka.samples.CustomMM2ReplicationPolicy");
+        }
+    }
+
+    private static String unknownNames(Flow flow, Policy policy) {
+        return "The names that " + Printable.line(policy.name()) + " gives topics on " + flow.target()
+                + " are unknown. Mirror " + flow.name()
+                + " keeps the source's names, and mirrorctl start rejects a topic until"
+                + " you delete an old one of the same name. Exclude the topics that MirrorMaker 2 has replicated to "
+                + flow.source() + " yourself.";
     }
 
     private static String prefix(Mm2Input input, Mm2Properties properties, Flow flow, String where) {
@@ -145,18 +181,28 @@ public record Mm2Migration(
                         + " have the source's names but different offsets. mirrorctl start does not modify them: it rejects"
                         + " a topic until you delete the old one."
                 : "Topics keep their names and offsets: " + prefix + "orders of MirrorMaker 2 on " + flow.target()
-                        + " becomes orders. Both topics can exist until clients have moved. To keep the name " + prefix
-                        + "orders instead, convert with --keep-prefix.";
+                        + " becomes orders. Both topics can exist until clients have moved."
+                        + (isPrefix(prefix)
+                                ? " To keep the name " + prefix + "orders instead, convert with --keep-prefix."
+                                : "");
     }
 
-    private static TopicNames prefixed(String file, Flow flow, Optional<String> policy, String prefix) {
+    private static boolean isPrefix(String text) {
+        try {
+            return !TopicNames.prefix(text).isEmpty();
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    private static TopicNames prefixed(String file, Flow flow, Policy policy, String prefix) {
         String remedy = "convert without --keep-prefix, and set topic.prefix and the topic patterns in the result";
-        if (policy.isPresent() && !policy.get().endsWith(".DefaultReplicationPolicy")) {
+        if (!policy.isDefault()) {
             throw CliError.BAD_FILE.withRemedy(
                     remedy,
                     file,
-                    "the topic names of replication.policy.class " + Printable.line(policy.get()) + " in " + flow.name()
-                            + " are unknown");
+                    "the topic names of replication.policy.class " + Printable.line(policy.name()) + " in "
+                            + flow.name() + " are unknown");
         }
         try {
             return new TopicNames("", TopicNames.prefix(prefix));

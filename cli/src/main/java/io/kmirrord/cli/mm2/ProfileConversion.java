@@ -157,7 +157,11 @@ final class ProfileConversion {
         Map<String, String> options = options();
         Matcher broker = MSK_REGION.matcher(value("bootstrap.servers").orElse(""));
         add("sasl.mechanism", "OAUTHBEARER");
-        add("sasl.aws.region", broker.find() ? broker.group(1) : "");
+        String region = broker.find() ? broker.group(1) : "";
+        if (!region.isEmpty()) {
+            lines.add("# assumed from the brokers' names");
+        }
+        add("sasl.aws.region", region);
         String identity = Stream.of("awsRoleArn", "awsProfileName")
                 .filter(option ->
                         options.containsKey(option) && !Secrets.isIn(option, options.getOrDefault(option, "")))

@@ -86,6 +86,46 @@ final class Mm2MigrationTest {
                 .contains("com.example.Policy", "are unknown");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "com.amazonaws.kafka.samples.CustomMM2ReplicationPolicy, have the source's names",
+        "com.example.CustomMM2ReplicationPolicy, are unknown"
+    })
+    void anotherPolicyIsNotSaidToAddAPrefix(String policy, String note) {
+        var migration = migrate(Map.of("replication.policy.class", policy, "b->a.enabled", "false"));
+
+        assertThat(migration.notes().getFirst()).contains(note);
+        assertThat(migration.notes() + " " + migration.properties()).doesNotContain("--keep-prefix", "a.orders");
+    }
+
+    @Test
+    void keepingAnInvalidPrefixIsNotAdvised() {
+        assertThat(migrate(Map.of("replication.policy.separator", "/")).notes().getFirst())
+                .contains("a/orders")
+                .doesNotContain("--keep-prefix");
+    }
+
+    @Test
+    void everyAddedExclusionAndEveryGuessIsDisclosed() {
+        var values = Map.of(
+                "clusters",
+                "a,b",
+                "a->b.enabled",
+                "true",
+                "b->a.enabled",
+                "true",
+                "sync.topic.configs.interval.seconds",
+                "0");
+        var migration = Mm2Migration.of("mm2.properties", values, Optional.of("b"));
+        var mirror = migration.mirrors().getFirst();
+
+        assertThat(mirror.exclude()).contains("b\\..*", "heartbeats");
+        assertThat(String.join("\n", migration.notes()))
+                .contains(mirror.exclude())
+                .contains(setting(mirror, "groups.exclude").split(",", -1))
+                .contains("has all topics", "only wrote checkpoints", "configs.sync.interval.ms=1000");
+    }
+
     @Test
     void mirrorsAndProfilesArePrintedWithoutSecrets() throws Exception {
         var run =
