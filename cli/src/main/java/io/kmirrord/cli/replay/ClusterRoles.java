@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.replay;
 
+import io.kmirrord.cli.facts.Salvages;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.Rewind;
+import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.HashMap;
@@ -20,22 +23,41 @@ import java.util.UUID;
  * @param standby topics that it replicates or has in a drill
  * @param stops each with the stop epoch of the last generation that replicated
  * @param openedEpochs the highest epoch of any stop, including that of a start that was cancelled
+ * @param rewound the ends of the partitions that a consistent failover has stopped
  */
 record ClusterRoles(
         Map<UUID, String> names,
         Set<UUID> standby,
         Map<UUID, Map<Integer, Position>> stops,
-        Map<UUID, Integer> openedEpochs) {
-    static final ClusterRoles NONE = new ClusterRoles(Map.of(), Set.of(), Map.of(), Map.of());
+        Map<UUID, Integer> openedEpochs,
+        Set<End> rewound) {
+    static final ClusterRoles NONE = new ClusterRoles(Map.of(), Set.of(), Map.of(), Map.of(), Set.of());
+
+    record End(UUID topicId, int partition, long lmo) {}
 
     static ClusterRoles of(StateView view) {
-        ClusterRoles roles = new ClusterRoles(new HashMap<>(), new HashSet<>(), new HashMap<>(), new HashMap<>());
+        ClusterRoles roles =
+                new ClusterRoles(new HashMap<>(), new HashSet<>(), new HashMap<>(), new HashMap<>(), new HashSet<>());
         for (String mirror : view.mirrors()) {
+            // The next start replaces the desired state, and a rewind's salvage outlives that.
+            Map<String, RecordValue.Salvage> salvages = Salvages.of(view, mirror);
+            Set<String> ofDrills = DrillRewinds.of(view, mirror, salvages);
+            salvages.forEach((id, one) -> {
+                if (one.reason() == SalvageReason.REWIND && !ofDrills.contains(id)) {
+                    roles.rewound.add(new End(one.topicId(), one.partition(), one.fromOffset()));
+                }
+            });
             Set<String> drilled = view.drilled(mirror);
             view.topics(mirror).forEach((name, topic) -> {
                 UUID id = topic.topicId();
                 if (id != null) {
                     roles.names.put(id, name);
+                    Rewind rewind = topic.desired().rewind();
+                    if (rewind != null && topic.state() == Desired.STOPPED) {
+                        rewind.partitions()
+                                .forEach(
+                                        (partition, target) -> roles.rewound.add(new End(id, partition, target.end())));
+                    }
                     if (topic.state() != Desired.STOPPED || drilled.contains(name)) {
                         roles.standby.add(id);
                     }
@@ -64,6 +86,13 @@ record ClusterRoles(
     Optional<Position> stop(RecordValue.Salvage salvage) {
         return Optional.ofNullable(
                 stops.getOrDefault(salvage.topicId(), Map.of()).get(salvage.partition()));
+    }
+
+    /** Returns whether a salvage, of either cluster, has the records that a consistent failover of this one has lost. */
+    boolean hasRewound(RecordValue.Salvage salvage) {
+        return salvage.reason() == SalvageReason.REWIND
+                || rewound.contains(new End(
+                        salvage.topicId(), salvage.partition(), salvage.origin().lmo()));
     }
 
     /** Returns whether this cluster, and not the peer, is the active one for a salvage's topic. */

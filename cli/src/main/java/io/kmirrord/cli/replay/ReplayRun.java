@@ -211,7 +211,8 @@ public record ReplayRun(
                         this, one, overlaps, recovered, local.clusterId(), line -> progress.update(prefix + line));
                 rows.add(replay.carryOut(
                         () -> active(salvage, own, selection.peer(), names, clusters), name -> named(name, clusters)));
-                replay.found().ifPresent(review::add);
+                replay.found()
+                        .ifPresent(lost -> review.add(lost, selection.peer().hasRewound(salvage)));
                 replay.found()
                         .filter(lost ->
                                 lost.uncompared() > 0 && fromOffset.isEmpty() && !overlaps.isExhausted(one.id()))

@@ -22,10 +22,12 @@ final class TransactionReview {
     private final Map<IncompleteTransaction, String> found = new LinkedHashMap<>();
     private final Set<String> unexamined = new TreeSet<>();
 
-    void add(LostRecords lost) {
-        rows.addAll(lost.transactions());
+    /** @param rewound whether a consistent failover has lost the records */
+    void add(LostRecords lost, boolean rewound) {
         for (int i = 0; i < lost.incomplete().size(); i++) {
-            ReplayReport.Transaction row = lost.transactions().get(i);
+            ReplayReport.Transaction reported = lost.transactions().get(i);
+            ReplayReport.Transaction row = rewound ? reported.rewound() : reported;
+            rows.add(row);
             found.put(lost.incomplete().get(i), row.kind() + " in " + row.topic() + "-" + row.partition());
         }
     }
@@ -69,9 +71,11 @@ final class TransactionReview {
         return List.copyOf(rows);
     }
 
-    /** Returns the partitions in which the reported transactions may have further records. */
+    /** Returns the partitions in which the reported transactions may have further records. Applications have read none of an undone one. */
     List<String> unexamined() {
-        return rows.isEmpty() ? List.of() : List.copyOf(unexamined);
+        return rows.stream().allMatch(row -> row.kind() == ReplayReport.Kind.UNDONE)
+                ? List.of()
+                : List.copyOf(unexamined);
     }
 
     /** Returns the details of the history entry. */

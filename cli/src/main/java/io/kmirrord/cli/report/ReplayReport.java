@@ -9,6 +9,8 @@ import io.kmirrord.statemachine.view.RecordValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +51,8 @@ public record ReplayReport(
     /** The reason why a transaction needs its owner's attention. */
     public enum Kind {
         TORN("committed, but the failover aborted its first records on the active cluster; not replayed"),
+        UNDONE(
+                "committed on the source, and undone by the consistent failover in all partitions that it rewound; not replayed"),
         POSSIBLY_TORN(
                 "committed, and its salvaged records count as replayable; the failover may have aborted earlier ones"),
         UNKNOWN("the salvage has no marker for it; not replayed"),
@@ -113,7 +117,22 @@ public record ReplayReport(
             Kind kind,
             long firstOffset,
             long lastOffset,
-            long salvagedRecords) {}
+            long salvagedRecords) {
+        /** Returns the row after a consistent failover, whose abort of a transaction does not tear it. */
+        public Transaction rewound() {
+            return kind == Kind.TORN
+                    ? new Transaction(
+                            salvage,
+                            topic,
+                            partition,
+                            producerId,
+                            Kind.UNDONE,
+                            firstOffset,
+                            lastOffset,
+                            salvagedRecords)
+                    : this;
+        }
+    }
 
     /** Derives the total and the remaining hosts from the rows. */
     public static ReplayReport of(
@@ -174,10 +193,26 @@ public record ReplayReport(
                         ? ""
                         : "; the replayed records of " + Plural.of(count(Status.TARGET_DELETED), "salvage")
                                 + " have been deleted")
-                + (transactions.isEmpty() ? "" : "; " + Plural.of(transactions.size(), "transaction") + " to review")
+                + transactionsSummary()
                 + (remainingHosts.isEmpty()
                         ? ""
                         : "; " + Plural.of(remainingHosts.size(), "host remains", "hosts remain"));
+    }
+
+    /** An undone transaction has a row for each of its partitions, and leaves nothing inconsistent. */
+    private String transactionsSummary() {
+        Set<Long> undone = transactions.stream()
+                .filter(one -> one.kind() == Kind.UNDONE)
+                .map(Transaction::producerId)
+                .collect(Collectors.toSet());
+        long others = transactions.stream()
+                .filter(one -> one.kind() != Kind.UNDONE)
+                .filter(one -> one.kind() != Kind.OTHER_PART || !undone.contains(one.producerId()))
+                .count();
+        return (others == 0 ? "" : "; " + Plural.of(others, "transaction") + " to review")
+                + (undone.isEmpty()
+                        ? ""
+                        : "; left out the undone transactions of " + Plural.of(undone.size(), "producer"));
     }
 
     @Override

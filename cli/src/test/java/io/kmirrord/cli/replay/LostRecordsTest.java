@@ -4,6 +4,7 @@ package io.kmirrord.cli.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kmirrord.cli.report.ReplayReport;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
@@ -152,6 +153,26 @@ final class LostRecordsTest {
                 "POSSIBLY_TORN 1:0-10",
                 "POSSIBLY_TORN 2:0-9",
                 "UNKNOWN 3:18-18");
+    }
+
+    @Test
+    void aTransactionThatAConsistentFailoverHasUndoneIsNotTornAndCountsOnce() throws IOException {
+        first = 10;
+        next = first;
+        data(1, 5);
+        marker(1, ControlRecordType.COMMIT);
+        LostRecords lost = read(saved(), 10, new AbortedAtStop(Map.of(1L, 4L), true));
+        TransactionReview review = new TransactionReview();
+        for (int partition = 0; partition < 4; partition++) {
+            review.add(lost, true);
+        }
+
+        List<String> none = List.of();
+        assertThat(ReplayReport.of("m", false, List.of(), review.rows(), none, none, none, none, none, List.of())
+                        .print())
+                .contains("undone transactions of 1 producer", "UNDONE")
+                .doesNotContain("TORN", "to review");
+        assertThat(lost.withheld()).isOne();
     }
 
     @Test

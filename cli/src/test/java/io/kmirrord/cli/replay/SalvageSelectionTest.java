@@ -66,7 +66,7 @@ final class SalvageSelectionTest {
         return new SalvageSelection(
                 "west",
                 new ReplayHistory(recorded, Set.of(), Set.of("rewind"), Map.of(), Set.of()),
-                new ClusterRoles(Map.of(), Set.of(), Map.of(TOPIC, Map.of(0, ofPeer)), Map.of()));
+                new ClusterRoles(Map.of(), Set.of(), Map.of(TOPIC, Map.of(0, ofPeer)), Map.of(), Set.of()));
     }
 
     @Test
@@ -141,7 +141,8 @@ final class SalvageSelectionTest {
                 Map.of(),
                 Set.of(),
                 Map.of(TOPIC, Map.of(0, new Position("", 0, 50, replicatedBelow, 0))),
-                Map.of(TOPIC, opened));
+                Map.of(TOPIC, opened),
+                Set.of());
     }
 
     @Test
@@ -156,6 +157,19 @@ final class SalvageSelectionTest {
             assertThatThrownBy(() -> stopped(2 * BLOCK, cancelled).isActive(salvage, east))
                     .hasMessageContaining("do not show which cluster is active");
         }
+    }
+
+    @Test
+    void aFailbacksSalvageBelongsToAConsistentFailoverOnlyIfThePeerRewoundToItsLmo() {
+        ClusterRoles peer =
+                new ClusterRoles(Map.of(), Set.of(), Map.of(), Map.of(), Set.of(new ClusterRoles.End(TOPIC, 0, 50)));
+        for (long lmo : List.of(50L, 51L)) {
+            SalvageOrigin origin = new SalvageOrigin(SalvageOrigin.FAILBACK, lmo, 2 * BLOCK, 3 * BLOCK);
+            assertThat(peer.hasRewound(salvage(200, BLOCK, SalvageReason.PREPARING, lmo, origin)))
+                    .isEqualTo(lmo == 50);
+        }
+        assertThat(ClusterRoles.NONE.hasRewound(salvage(200, BLOCK, SalvageReason.REWIND, 55)))
+                .isTrue();
     }
 
     @Test

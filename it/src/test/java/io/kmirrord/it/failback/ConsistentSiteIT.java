@@ -164,7 +164,7 @@ final class ConsistentSiteIT {
                 .readTree(sites.run(ExitCode.OK, "west salvage list bank -o json"))
                 .at("/salvages/0/id")
                 .asText();
-        assertThat(sites.run(ExitCode.OK, "west salvage replay bank " + id)).containsPattern("TORN +debits-0");
+        assertThat(sites.run(ExitCode.OK, "west salvage replay bank " + id)).containsPattern("UNDONE +debits-0");
         assertThat(values("debits.recovered")).containsExactly("fee");
     }
 }
