@@ -121,7 +121,7 @@ public enum Risk {
     HIDDEN_TOPICS(
             Status.UNKNOWN,
             "the source hides topics from the mirror, which synced applications may need",
-            "grant DESCRIBE on them, which gives no access to records, or dismiss this item"),
+            "grant the listed permission, which gives no access to records, or dismiss this item"),
     SOURCE_BRIDGES_UNKNOWN(
             Status.UNKNOWN,
             "storage bridges of the source have not reported which topics they allow",
