@@ -3,6 +3,7 @@ package io.kmirrord.cli.cluster;
 
 import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.bridge.truncation.Truncation;
+import io.kmirrord.cli.io.CliException;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.statetopic.cluster.Parallel;
@@ -34,6 +35,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** {@link TopicLookup} over Kafka's Admin client. */
 final class AdminTopics implements TopicLookup {
@@ -42,10 +45,15 @@ final class AdminTopics implements TopicLookup {
     /** For reads that are optional, or needed while brokers or group coordinators are down. */
     private static final Duration SHORT = Duration.ofSeconds(5);
 
+    /** A failover waits for this query. */
+    private static final Duration QUERY = Duration.ofSeconds(3);
+
+    private static final Logger LOG = LoggerFactory.getLogger(AdminTopics.class);
     private static final Duration LOG_DIRS = Duration.ofSeconds(10);
     private static final Duration OFFSETS = Duration.ofSeconds(15);
 
     private final Cluster cluster;
+    private final Map<String, Object> client;
     private final Set<String> deniedConfigs = ConcurrentHashMap.newKeySet();
 
     /** @throws io.kmirrord.cli.io.CliException BAD_CLIENT_CONFIG; LOGIN_REFUSED or UNREACHABLE for a token endpoint or KDC */
@@ -57,6 +65,7 @@ final class AdminTopics implements TopicLookup {
         // Sets both, because Kafka rejects an API timeout below the request timeout, which the operator's file may set.
         properties.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, timeoutMs);
         properties.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, Math.min(timeoutMs, REQUEST_TIMEOUT_MS));
+        client = properties;
         try {
             cluster = new Cluster(RoutedClients.admin(properties), config.timeout(), ClientErrors::of);
         } catch (KafkaException e) {
@@ -102,6 +111,18 @@ final class AdminTopics implements TopicLookup {
             }
         });
         return open;
+    }
+
+    @Override
+    public Set<String> transactional(Collection<String> topics) {
+        try {
+            return TransactionalTopics.read(client, cluster.within(QUERY).brokers(), topics, QUERY);
+        } catch (CliException | KafkaException e) {
+            LOG.warn(
+                    "only the state topic shows which topics have transactions, because the brokers cannot be queried: {}",
+                    e.getMessage());
+            return Set.of();
+        }
     }
 
     @Override

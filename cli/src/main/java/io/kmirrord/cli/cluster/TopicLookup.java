@@ -41,6 +41,9 @@ public interface TopicLookup extends AutoCloseable {
      */
     Map<TopicPartition, Long> openTransactions(Collection<TopicPartition> partitions);
 
+    /** Returns the mirror topics for which a leader reports a transactional producer. Blocks for some seconds at most, and does not fail. */
+    Set<String> transactional(Collection<String> topics);
+
     /**
      * Returns the partitions for which a consumer group has committed offsets: none for a group that does not exist, and an empty
      * optional if this principal may not describe the group or its coordinator does not respond. Blocks for a few seconds at most.

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * @param required those that stay read-only without a recovery point; the others have only a derived order
  * @param unfinished those whose rewind has started
  * @param asTheyAre the selected running topics that belong to a set, but are never rewound
+ * @param unlisted the selected running topics of which no transaction is known
  * @param recorded whether the mirror has a journal
  * @param tears whether the command may tear transactions, because it does not look for recovery points
  */
@@ -37,6 +38,7 @@ public record SetSelection(
         Set<String> required,
         Set<String> unfinished,
         NavigableSet<String> asTheyAre,
+        Set<String> unlisted,
         boolean recorded,
         boolean tears) {
     /** The consent to open topics without a recovery point. */
@@ -46,17 +48,23 @@ public record SetSelection(
     public static final SetSelection NONE = none(false);
 
     private static SetSelection none(boolean tears) {
-        return new SetSelection(new TreeSet<>(), Set.of(), Set.of(), new TreeSet<>(), false, tears);
+        return new SetSelection(new TreeSet<>(), Set.of(), Set.of(), new TreeSet<>(), Set.of(), false, tears);
     }
 
     /**
      * Selects the topics. Call it on the view's thread.
      *
      * @param accepted the values of {@code --accept}
+     * @param reported topics whose leaders have reported transactions, which the state topic may not show yet
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR, NO_TOPIC_MATCHES
      */
     public static SetSelection of(
-            StateView view, DesiredStateVerb verb, MoveTarget target, Set<String> accepted, long nowMs) {
+            StateView view,
+            DesiredStateVerb verb,
+            MoveTarget target,
+            Set<String> accepted,
+            Set<String> reported,
+            long nowMs) {
         MirrorSnapshot facts = MirrorSnapshot.of(view, target.mirror());
         if (accepted.contains(TORN)
                 || Consistency.isOff(facts.definition().config())
@@ -65,32 +73,36 @@ public record SetSelection(
         }
         Optional<Consistency> stored = Consistency.of(view, target.mirror());
         // With unusable settings the sets are unknown, which must not tear the transactions.
-        Set<String> required = stored.map(known -> names(known.requiredSets()))
+        Set<String> required = new HashSet<>(stored.map(known -> names(known.requiredSets()))
                 .orElseGet(() -> facts.topics().keySet().stream()
                         .filter(topic -> view.get(new RecordKey.TransactionUse(target.mirror(), topic))
                                 .isPresent())
-                        .collect(Collectors.toSet()));
-        Set<String> inSets = stored.map(known -> names(known.sets())).orElse(required);
+                        .collect(Collectors.toSet())));
+        required.addAll(reported);
+        Set<String> ordered = stored.map(known -> names(known.sets())).orElse(Set.of());
+        boolean unusable = verb == DesiredStateVerb.STOP && stored.isEmpty();
         NavigableSet<String> rewound = new TreeSet<>();
         Set<String> unfinished = new HashSet<>();
         NavigableSet<String> asTheyAre = new TreeSet<>();
+        Set<String> unlisted = new HashSet<>();
         for (DesiredTopic topic : DesiredStatePlan.matching(facts, target.patterns())) {
+            String name = topic.topic();
             if (ConsistentPlan.isUnfinished(facts, topic)) {
-                unfinished.add(topic.topic());
-                rewound.add(topic.topic());
-            } else if (topic.state() != Desired.STOPPED && inSets.contains(topic.topic())) {
-                boolean repair = verb == DesiredStateVerb.STOP && stored.isEmpty();
-                (repair || opensAsItIs(verb, facts, topic) ? asTheyAre : rewound).add(topic.topic());
+                unfinished.add(name);
+                rewound.add(name);
+            } else if (topic.state() != Desired.STOPPED) {
+                boolean asItIs = unusable || opensAsItIs(verb, facts, topic);
+                if (required.contains(name) || ordered.contains(name)) {
+                    (asItIs ? asTheyAre : rewound).add(name);
+                }
+                if (!asItIs && !required.contains(name)) {
+                    unlisted.add(name);
+                }
             }
         }
-        return new SetSelection(
-                rewound,
-                required,
-                unfinished,
-                asTheyAre,
-                stored.filter(known -> known.journal() == Consistency.Journal.ON)
-                        .isPresent(),
-                false);
+        boolean recorded = stored.filter(known -> known.journal() == Consistency.Journal.ON)
+                .isPresent();
+        return new SetSelection(rewound, required, unfinished, asTheyAre, unlisted, recorded, false);
     }
 
     private static Set<String> names(List<List<String>> sets) {
@@ -129,6 +141,6 @@ public record SetSelection(
                 .filter(topic -> !unfinished.contains(topic))
                 .filter(left::remove)
                 .forEach(plain::add);
-        return new SetSelection(left, required, unfinished, plain, recorded, tears);
+        return new SetSelection(left, required, unfinished, plain, unlisted, recorded, tears);
     }
 }

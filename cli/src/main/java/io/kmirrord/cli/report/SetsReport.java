@@ -121,7 +121,11 @@ public record SetsReport(
         if (!outcome.waiting().isEmpty()) {
             reasons.add("the rewind has not finished: " + outcome.waiting());
         }
-        return Texts.some(closed) + " (" + String.join("; ", reasons) + ")";
+        return Texts.some(closed) + " ("
+                + (reasons.isEmpty()
+                        ? "the journal has not recorded their transactions yet"
+                        : String.join("; ", reasons))
+                + ")";
     }
 
     /** Puts the operator's choices for the closed topics before the report's next step. */

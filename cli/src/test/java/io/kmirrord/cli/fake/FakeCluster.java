@@ -263,6 +263,14 @@ public final class FakeCluster {
         }
 
         @Override
+        public Set<String> transactional(Collection<String> names) {
+            return transactions.keySet().stream()
+                    .map(TopicPartition::topic)
+                    .filter(names::contains)
+                    .collect(Collectors.toSet());
+        }
+
+        @Override
         public Map<TopicPartition, Long> openTransactions(Collection<TopicPartition> partitions) {
             var open = new HashMap<TopicPartition, Long>();
             partitions.forEach(partition -> open.put(partition, transactions.getOrDefault(partition, -1L)));

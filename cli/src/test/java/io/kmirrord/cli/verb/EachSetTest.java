@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -182,6 +183,15 @@ final class EachSetTest {
         assertThat(second.out()).contains("first recover exactly-once applications");
         assertThat(stoppedPlainly()).containsExactly("users", "orders");
         assertThat(written(cluster, ScopedFailover.class)).isEmpty();
+    }
+
+    @Test
+    void aFirstTransactionCountsBeforeTheCoordinatorHasStoredIt() {
+        cluster.transactions.put(new TopicPartition("users", 0), 7L);
+        Run run = cluster.run("failover", "west", "--yes");
+        assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
+        assertThat(run.out()).contains("still read-only: users");
+        assertThat(stoppedPlainly()).isEmpty();
     }
 
     @Test

@@ -96,12 +96,7 @@ public record DesiredStateRun(
         if (!verb.stops()) {
             return SetSelection.NONE;
         }
-        SetSelection sets = destination.readToEnd(view -> SetSelection.of(
-                view,
-                verb,
-                new MoveTarget(call.mirror(), patterns),
-                choices.accepted(),
-                call.clock().millis()));
+        SetSelection sets = SetsRun.select(call, destination, verb, patterns, choices.accepted());
         return verb == DesiredStateVerb.STOP && !sets.rewound().isEmpty()
                 ? sets.withoutDeleted(check(destination).deleted())
                 : sets;

@@ -72,8 +72,7 @@ public record MovePreview(Invocation call, DesiredStateVerb verb) {
 
     private Optional<SetsReport> sets(Destination destination, TopicPatterns patterns, Set<String> accepted) {
         MoveTarget target = new MoveTarget(call.mirror(), patterns);
-        SetSelection sets = destination.read(view ->
-                SetSelection.of(view, verb, target, accepted, call.clock().millis()));
+        SetSelection sets = SetsRun.select(call, destination, verb, patterns, accepted);
         DesiredStatePlan plan = new DesiredStatePlan(verb, call.mirror(), patterns).with(sets);
         return sets.rewound().isEmpty()
                 ? Optional.empty()

@@ -11,6 +11,7 @@ import io.kmirrord.cli.plan.ConsistentPlan;
 import io.kmirrord.cli.plan.DesiredStatePlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.DrillMarks;
+import io.kmirrord.cli.plan.MoveTarget;
 import io.kmirrord.cli.plan.PlainFailover;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.SetChoices;
@@ -41,6 +42,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -58,6 +60,26 @@ record SetsRun(Invocation call, Destination destination, DesiredStatePlan plan, 
 
     /** The report of the command, and the result of its rewinds. */
     record Result(ChangeReport report, SetsReport sets) {}
+
+    /** Selects the topics to rewind. The coordinator needs seconds to store a topic's first transaction, so the leaders are queried too. */
+    static SetSelection select(
+            Invocation call,
+            Destination destination,
+            DesiredStateVerb verb,
+            TopicPatterns patterns,
+            Set<String> accepted) {
+        Function<Set<String>, SetSelection> selection = reported -> destination.readToEnd(view -> SetSelection.of(
+                view,
+                verb,
+                new MoveTarget(call.mirror(), patterns),
+                accepted,
+                reported,
+                call.clock().millis()));
+        SetSelection stored = selection.apply(Set.of());
+        Set<String> reported =
+                stored.unlisted().isEmpty() ? Set.of() : destination.lookup().transactional(stored.unlisted());
+        return reported.isEmpty() ? stored : selection.apply(reported);
+    }
 
     /** Returns what the command would do with the sets, and changes nothing. */
     SetsReport preview(Duration timeout) {
