@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What each move adds to a log without any setting, while broker 3 of west is absent. The tests build on each other. */
+/** Checks the batches that each move appends without any setting, while broker 3 of west is absent. The tests build on each other. */
 @Tag("failback")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class DefaultOpeningsIT {
