@@ -54,15 +54,6 @@ public record OrderAdvice(String mirror, MirrorSettings settings, Collection<Str
         }
     }
 
-    /** Returns the warning of a plain failover; empty if the mirror declares no order. */
-    public Optional<String> ignored() {
-        return settings.order().equals(OrderSetting.NONE)
-                ? Optional.empty()
-                : Optional.of("a plain failover does not apply " + OrderSetting.KEY
-                        + ", so offsets can be ahead of their data, and data ahead of its schema; only"
-                        + " failover --consistent applies it");
-    }
-
     /** Returns the topics whose names suggest schemas or Connect's offsets, sorted. */
     public List<String> recognized() {
         return Stream.concat(named(SCHEMAS), named(OFFSETS)).distinct().sorted().toList();

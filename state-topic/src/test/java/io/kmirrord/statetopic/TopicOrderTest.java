@@ -67,7 +67,6 @@ final class TopicOrderTest {
         OrderAdvice advice = advice(Map.of(), "orders", "carbon-offsets", "connect-configs");
 
         assertThat(advice.suggestedOrder()).isEmpty();
-        assertThat(advice.ignored()).isEmpty();
     }
 
     @Test

@@ -341,7 +341,7 @@ public sealed interface DaemonRequest extends RecordValue {
             Map<String, Long> smallerGaps,
             Sets sets)
             implements CoordinatorRequest {
-        /** How the sets of topics depend on each other. The names are stored. */
+        /** The ways in which the sets of topics can depend on each other. The names are stored. */
         public enum Sets {
             /** Nothing changes unless every selected topic has a recovery point. */
             ALL_OR_NONE,

@@ -54,7 +54,7 @@ final class OffsetSnapshots {
     private record Snapshot(long readMs, Map<Pair, CommittedOffset> offsets, Map<TopicPartition, Long> ends) {}
 
     /**
-     * What a round may commit.
+     * The offsets that a round may commit.
      *
      * @param offsets the newest source offsets whose records are all on the destination
      * @param readMs when they were read, wall clock
