@@ -143,6 +143,8 @@ final class ReadersIT {
         run("--cluster east failback west --yes --active east --confirm-loss 4");
         run("--cluster west salvage replay east --peer east");
         REPLAYED.forEach(topic -> expect("east", topic, ".recovered"));
+        // The reverse mirror's pattern matches it.
+        expect("west", "secret", ".recovered");
         awaitExpected();
     }
 
