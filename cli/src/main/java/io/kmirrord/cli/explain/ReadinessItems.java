@@ -75,10 +75,6 @@ final class ReadinessItems {
     private static List<Code> ofOffsetsAndLimits() {
         return List.of(
                 item(
-                        Precaution.GROUPS,
-                        "a synced group also has members on the destination. Whenever it has none, the sync advances it to the source's offsets",
-                        "stop it, or list it in groups.exclude, so that its offsets are not synced"),
-                item(
                                 Precaution.AUTO_CREATE,
                                 "a destination broker has auto.create.topics.enable=true",
                                 "turn it off in server.properties")

@@ -69,10 +69,6 @@ public enum Risk {
             Status.OPEN,
             "applications could fail, because the destination's brokers have other settings",
             "follow each step, and add broker-settings:KEY to check.dismissed once no application relies on the source's value"),
-    GROUP_ON_BOTH(
-            Status.OPEN,
-            "groups run on both clusters, so the sync could make them skip records",
-            "stop them on the destination, or list them in groups.exclude"),
     AUTO_CREATION(
             Status.OPEN,
             "a client could create a topic before the mirror does, which then is not replicated",

@@ -22,7 +22,6 @@ public enum Precaution {
     ACLS,
     USERS,
     BROKER_SETTINGS,
-    GROUPS,
     AUTO_CREATE,
     QUOTAS,
     FAILBACK,
@@ -39,7 +38,7 @@ public enum Precaution {
 
     /** Items of earlier releases, which {@link #DISMISSED} still accepts. */
     private static final Set<String> FORMER =
-            Set.of("transactions", "min-isr", "state-logs", "offset-gap", "mark", "changelogs");
+            Set.of("groups", "transactions", "min-isr", "state-logs", "offset-gap", "mark", "changelogs");
 
     /** Returns the name for operators, such as {@code auto-create}. */
     public String word() {

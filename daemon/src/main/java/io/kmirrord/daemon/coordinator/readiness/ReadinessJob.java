@@ -90,11 +90,10 @@ public final class ReadinessJob {
     /** The items run concurrently, so that a request without a response delays only those that need it. */
     private Map<Precaution, ReadinessItem> evaluate(ReadinessFacts facts, Duration limit) {
         Reads reads = new Reads(calls, facts, limit);
-        ConsumerRules consumers = new ConsumerRules(reads);
         Map<Precaution, ReadinessItem> items = new EnumMap<>(Precaution.class);
         Calls.all(Precaution.ofCoordinator().stream()
                         .<Supplier<Map.Entry<Precaution, ReadinessItem>>>map(
-                                item -> () -> Map.entry(item, guarded(item, reads, consumers)))
+                                item -> () -> Map.entry(item, guarded(item, reads)))
                         .toList())
                 .forEach(entry -> items.put(entry.getKey(), entry.getValue()));
         if (!facts.equals(evaluated)) {
@@ -109,7 +108,7 @@ public final class ReadinessJob {
         return items;
     }
 
-    private ReadinessItem guarded(Precaution item, Reads reads, ConsumerRules consumers) {
+    private ReadinessItem guarded(Precaution item, Reads reads) {
         if (Precaution.dismissed(reads.facts.config()).contains(item)) {
             return ReadinessItem.of(Risk.ACCEPTED);
         }
@@ -120,7 +119,7 @@ public final class ReadinessJob {
             return ReadinessItem.of(Risk.BAD_SETTINGS);
         }
         try {
-            return rule(item, reads, consumers);
+            return rule(item, reads);
         } catch (MissingEvidenceException e) {
             return e.item();
         } catch (BadPatternException e) {
@@ -131,7 +130,7 @@ public final class ReadinessJob {
         }
     }
 
-    private ReadinessItem rule(Precaution item, Reads reads, ConsumerRules consumers) {
+    private ReadinessItem rule(Precaution item, Reads reads) {
         return switch (item) {
             case HEALTH, SOURCE, REHEARSAL, PERMISSIONS, STANDBY ->
                 throw new IllegalArgumentException("the coordinator does not evaluate " + item.word());
@@ -142,7 +141,6 @@ public final class ReadinessJob {
             case USERS -> new AccountRules(reads).users();
             case BROKER_SETTINGS -> new BrokerRules(reads).settings();
             case QUOTAS -> new AccountRules(reads).quotas();
-            case GROUPS -> consumers.groups();
             case AUTO_CREATE -> new ClusterRules(reads).autoCreation();
             case FAILBACK -> new ClusterRules(reads).failback();
             case SWITCHOVER -> new ClusterRules(reads).switchover();

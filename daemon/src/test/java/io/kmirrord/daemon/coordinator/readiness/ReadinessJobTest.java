@@ -282,18 +282,8 @@ final class ReadinessJobTest {
 
     @Test
     void theItemsOfEarlierReleasesCanStillBeDismissed() {
-        set(Map.of(Precaution.DISMISSED, "state-logs,offset-gap,mark,changelogs,min-isr,drill"));
+        set(Map.of(Precaution.DISMISSED, "state-logs,offset-gap,mark,changelogs,min-isr,groups,drill"));
         expect(Precaution.DRILL, Risk.ACCEPTED);
-    }
-
-    @Test
-    void aGroupOnBothClustersIsOpenUntilItIsExcluded() {
-        site.groups.kind("both", GroupList.Kind.ACTIVE);
-        expect(Precaution.GROUPS, Risk.NONE);
-        source.fake().commit("both", new TopicPartition("orders", 0), new CommittedOffset(1, 0, ""));
-        expect(Precaution.GROUPS, Risk.GROUP_ON_BOTH, "orders");
-        set(Map.of("groups.exclude", "both"));
-        expect(Precaution.GROUPS, Risk.NONE);
     }
 
     @Test
