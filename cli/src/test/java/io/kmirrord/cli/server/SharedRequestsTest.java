@@ -16,7 +16,7 @@ final class SharedRequestsTest extends ApiFixture {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             failover west --exclude orders | KM1009: --exclude and a failover without --consistent | 'yes':true,'exclude':['orders'] | KM1040 | exclude requires consistent
-            failover west --confirm-loss 0 | KM1009: --confirm-loss and a plain | 'yes':true,'confirmLoss':0 | KM1040 | confirmLoss requires consistent
+            failover west --confirm-loss 0 --accept TORN_TRANSACTIONS | KM1009: TORN_TRANSACTIONS and --confirm-loss | 'yes':true,'confirmLoss':0,'accept':['TORN_TRANSACTIONS'] | KM1009 | TORN_TRANSACTIONS and confirmLoss
             failover west --consistent --degraded | KM1009: --consistent and --degraded | 'yes':true,'consistent':true,'degraded':true | KM1009 | consistent and degraded
             verify west --rate 1 | --rate 1 is out of range | 'rate':1 | KM1040 | rate 1 is out of range
             """)

@@ -169,15 +169,14 @@ final class ScreensTest {
                 "failover west --drill",
                 "stop west --yes"
             })
-    void aPlainFailoverNamesTheProtectionThatItIgnores(String command) {
+    void duringAnUpgradeAFailoverNamesTheProtectionThatItIgnores(String command) {
         for (boolean enabled : List.of(true, false)) {
             Scene scene = new Scene(enabled);
             scene.east.type("no");
             String text = text(scene, command);
-            assertThat(text.contains("only `failover --consistent` applies it"))
+            assertThat(text.contains("only `failover --consistent` keeps transactions whole"))
                     .as(text)
                     .isEqualTo(enabled);
-            assertThat(enabled && text.contains("rebuilt")).as(text).isFalse();
         }
     }
 
@@ -297,8 +296,8 @@ final class ScreensTest {
 
     @ParameterizedTest
     @CsvSource({
-        "plan failover west, add --consistent",
-        "failover west --dry-run, failover --consistent",
+        "plan failover west, run failover",
+        "failover west --dry-run, to proceed",
         "plan promote west, promote",
         "failover west --drill --consistent --dry-run, to proceed"
     })

@@ -169,7 +169,7 @@ final class SiteFailoverTest {
                 Map.of("code", DaemonRequest.ConsistentFailover.NO_RECOVERY_POINT)));
         assertThat(run(ExitCode.REFUSED, "plan failover --source west --consistent")
                         .out())
-                .contains("BLOCKED", "is not enabled or no topic is replicating: a, b");
+                .contains("BLOCKED", "no journal or no topic is replicating: a, b");
         assertThat(run(ExitCode.PARTIAL, "failover --source west --consistent").out())
                 .contains("FAILED", "no journal")
                 .doesNotContain("SOURCE c");
@@ -240,7 +240,7 @@ final class SiteFailoverTest {
     @Test
     void theOtherTopicsOfAnEndedDrillFailOverConsistently() {
         blockByTopic(true);
-        String plain = "`mirrorctl failover c --topics drilled`";
+        String plain = "`mirrorctl failover c --topics drilled --accept TORN_TRANSACTIONS`";
         assertThat(run(ExitCode.REFUSED, "failover c --consistent --yes").err())
                 .containsSubsequence("`mirrorctl failover c --consistent --exclude drilled`", plain)
                 .doesNotContain("`mirrorctl failover c`");
@@ -268,7 +268,7 @@ final class SiteFailoverTest {
                         .withRewind(new Rewind(Map.of(), false))));
         assertThat(run(ExitCode.PARTIAL, "failover --source west --consistent --yes")
                         .out())
-                .containsIgnoringWhitespaces("c: still read-only: drilled", "`mirrorctl failover c --topics drilled`");
+                .containsIgnoringWhitespaces("c: still read-only: drilled", "`mirrorctl failover c --topics drilled --accept TORN_TRANSACTIONS`");
     }
 
     @Test

@@ -112,22 +112,11 @@ final class StagesTest {
                 .isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"list", "describe west", "describe west -o json", "explain orders"})
-    void aConsistentMirrorIsNotLedToAPlainFailover(String query) {
-        Scene disaster = new Scene(true);
-        disaster.killSource();
-        FakeCluster.Run run = disaster.run(query);
-        assertThat(run.out() + run.err())
-                .containsPattern("plan failover west[^`]* --consistent`")
-                .doesNotContainPattern("plan failover west( --topics orders)?`");
-    }
-
     @Test
-    void aPromotionOfAConsistentMirrorWithoutItsSourceLeadsToAConsistentFailover() {
+    void aPromotionWithoutItsSourceLeadsToAFailover() {
         Scene disaster = new Scene(true);
         disaster.killSource();
-        assertThat(disaster.run("promote west --yes").err()).contains("failover west --consistent`");
+        assertThat(disaster.run("promote west --yes").err()).contains("failover west`");
     }
 
     @Test
