@@ -9,7 +9,7 @@ import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import io.kmirrord.statemachine.view.RecoverySets;
-import io.kmirrord.statemachine.view.SetsOutcome;
+import io.kmirrord.statemachine.codec.SetsOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -26,7 +26,7 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import io.kmirrord.statemachine.view.RecoverySets;
-import io.kmirrord.statemachine.view.SetsOutcome;
+import io.kmirrord.statemachine.codec.SetsOutcome;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.TransactionUse;
 import io.kmirrord.testkit.mirror.StateValues;

@@ -268,7 +268,9 @@ final class SiteFailoverTest {
                         .withRewind(new Rewind(Map.of(), false))));
         assertThat(run(ExitCode.PARTIAL, "failover --source west --consistent --yes")
                         .out())
-                .containsIgnoringWhitespaces("c: still read-only: drilled", "`mirrorctl failover c --topics drilled --accept TORN_TRANSACTIONS`");
+                .containsIgnoringWhitespaces(
+                        "c: still read-only: drilled",
+                        "`mirrorctl failover c --topics drilled --accept TORN_TRANSACTIONS`");
     }
 
     @Test

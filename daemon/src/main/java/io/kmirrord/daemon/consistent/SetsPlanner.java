@@ -37,7 +37,7 @@ record SetsPlanner(
      * @param closed the other sets
      * @param confirmLoss as in {@link RecoverySets}
      * @param undecided whether a leader election, or a topic that is starting, may still give a closed set a point
-     * @param unordered as in {@link io.kmirrord.statemachine.view.SetsOutcome}
+     * @param unordered as in {@link io.kmirrord.statemachine.codec.SetsOutcome}
      */
     record Result(
             Optional<Decision> decision,

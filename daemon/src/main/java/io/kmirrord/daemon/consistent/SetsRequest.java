@@ -13,7 +13,7 @@ import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import io.kmirrord.statemachine.view.RecoverySets;
-import io.kmirrord.statemachine.view.SetsOutcome;
+import io.kmirrord.statemachine.codec.SetsOutcome;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.time.Duration;
 import java.util.ArrayList;

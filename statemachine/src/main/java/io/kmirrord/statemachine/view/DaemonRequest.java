@@ -345,7 +345,7 @@ public sealed interface DaemonRequest extends RecordValue {
         public enum Sets {
             /** Nothing changes unless every selected topic has a recovery point. */
             ALL_OR_NONE,
-            /** Each set with a recovery point fails over, and the outcome is a {@link SetsOutcome}. Topics outside every set are ignored. */
+            /** Each set with a recovery point fails over, and the outcome is a {@code SetsOutcome}. Topics outside every set are ignored. */
             EACH,
             /** As {@link #EACH}, but a set also stays read-only if its transactions use a topic that is not rewound with it. */
             EACH_WHOLE

@@ -85,7 +85,7 @@ public record RecoverySets(List<TopicSet> sets, int omitted, List<String> blocke
         }
 
         /** Returns the same with only the first topics. */
-        TopicSet abridged() {
+        public TopicSet abridged() {
             return new TopicSet(
                     status, topics.stream().limit(MOST_TOPICS).toList(), groups, atMs, truncatedOffsets, problem);
         }

@@ -29,7 +29,7 @@ import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import io.kmirrord.statemachine.view.RecoveryCause;
-import io.kmirrord.statemachine.view.SetsOutcome;
+import io.kmirrord.statemachine.codec.SetsOutcome;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
