@@ -61,7 +61,7 @@ public record SourceGuard(Invocation call, Destination destination, Set<String> 
         if (consent.yes()) {
             record.run();
         }
-        return new Consent(consent.yes(), consent.terminal(), !needsConsent, record);
+        return new Consent(consent.yes(), consent.terminal(), source != Source.RUNNING, record);
     }
 
     private Source probe(TakeoverPlan plan) {

@@ -62,6 +62,8 @@ public record TakeoverPlan(
     public enum Source {
         RUNNING,
         UNREACHABLE,
+        /** Some daemons have lost the source, while others keep fetching from it. */
+        PARTLY_REACHABLE,
         UNKNOWN
     }
 
@@ -131,8 +133,8 @@ public record TakeoverPlan(
                 .mapToLong(outcome -> RespondingLeaders.of(outcome).partitions())
                 .sum();
         if (outcomes.stream().anyMatch(outcome -> !outcome.done())) {
-            // One host can have lost a source from which the others keep fetching.
-            return responding == 0 ? Source.UNREACHABLE : Source.UNKNOWN;
+            // The coordinator cannot decide this later, because its own host may be the one without a link.
+            return responding == 0 ? Source.UNREACHABLE : Source.PARTLY_REACHABLE;
         }
         return outcomes.size() == asked && responding > 0 && responding >= partitions ? Source.RUNNING : Source.UNKNOWN;
     }
@@ -155,7 +157,7 @@ public record TakeoverPlan(
                     : switch (source) {
                         case UNREACHABLE -> Verdict.CLOSE;
                         case UNKNOWN -> Verdict.UNDECIDED;
-                        case RUNNING -> Verdict.RESPONDED;
+                        case RUNNING, PARTLY_REACHABLE -> Verdict.RESPONDED;
                     };
             records.add(
                     new Takeover(topic.generation(), verdict, restores, Math.max(nowMs, earlierMs + 1)).record(topic));

@@ -108,7 +108,7 @@ final class SourceRunningTest {
     }
 
     static List<Map<Integer, Integer>> inconclusive() {
-        return List.of(Map.of(1, 2), Map.of(1, 1, 2, 1), Map.of(1, 2, 2, -1));
+        return List.of(Map.of(1, 2), Map.of(1, 1, 2, 1));
     }
 
     @ParameterizedTest
@@ -118,6 +118,21 @@ final class SourceRunningTest {
         cluster.type(null);
         run(ExitCode.OK, "failover west");
         assertThat(verdicts()).containsExactly("orders UNDECIDED", "users UNDECIDED");
+    }
+
+    @Test
+    void aSourceThatOnlyOneHostHasLostIsNotClosed() {
+        daemons(Map.of(1, -1, 2, 2));
+        run(ExitCode.OK, "failover west --yes");
+        assertThat(verdicts()).containsExactly("orders RESPONDED", "users RESPONDED");
+    }
+
+    @Test
+    void anEarlierFailoverOfAnotherTopicDoesNotReplaceTheConfirmation() {
+        daemons(Map.of(1, 2, 2, 1));
+        run(ExitCode.OK, "failover west --topics users --accept SOURCE_RUNNING --yes");
+        cluster.type(null);
+        assertThat(run(ExitCode.REFUSED, "failover west").err()).contains("KM2025");
     }
 
     @Test

@@ -36,6 +36,9 @@ final class Peers implements AutoCloseable {
     /** A cluster that does not respond must not delay the others. Its reading continues, and a later round uses the result. */
     private static final long PATIENCE_S = 3;
 
+    /** A new client forgets its wait after a rejected authentication, so frequent ones could lock the account. */
+    private static final long RECONNECT_NS = TimeUnit.MINUTES.toNanos(10);
+
     private final SourceProfiles profiles;
     private final SourceClients clients;
     private final StateTopicConfig state;
@@ -47,6 +50,7 @@ final class Peers implements AutoCloseable {
     private static final class Peer {
         private final String digest;
         private final PeerState state;
+        private long readNs = System.nanoTime();
         private @Nullable CompletableFuture<Map<UUID, PeerTopic>> reading;
 
         Peer(String digest, PeerState state) {
@@ -93,6 +97,7 @@ final class Peers implements AutoCloseable {
             if (reading.state() == Future.State.SUCCESS) {
                 found.put(name, reading.resultNow());
                 unreadable.remove(name);
+                peer.readNs = System.nanoTime();
             } else {
                 if (unreadable.add(name)) {
                     LOG.info(
@@ -101,7 +106,9 @@ final class Peers implements AutoCloseable {
                             reading.isCancelled() ? "cancelled" : Problems.text(reading.exceptionNow()));
                 }
                 // The address may lead to a rebuilt cluster, which this client would reject permanently.
-                drop(name);
+                if (System.nanoTime() - peer.readNs > RECONNECT_NS) {
+                    drop(name);
+                }
             }
         });
         return found;

@@ -61,6 +61,9 @@ public final class SourceCloser implements AutoCloseable {
     /** The topics, fences and holds of a large cluster are too much to read in every round. They are always read before a write. */
     private static final long LOCAL_NS = TimeUnit.SECONDS.toNanos(30);
 
+    /** The controller rejects a hold until an operator changes its settings. */
+    private static final Duration RETRY_REJECTED = Duration.ofMinutes(1);
+
     /** Keeps a heartbeat far below the size limit of a record. */
     private static final int MOST_REPORTED = 1_000;
 
@@ -74,6 +77,7 @@ public final class SourceCloser implements AutoCloseable {
 
     /** The topics for which the controller has rejected a hold. */
     private final Set<UUID> rejected = new HashSet<>();
+    private long retriedNs = System.nanoTime();
 
     private List<HeldTopics> reported = List.of();
     private boolean warnedOfState;
@@ -142,7 +146,11 @@ public final class SourceCloser implements AutoCloseable {
             return INTERVAL;
         }
         boolean changed = false;
-        for (Map<UUID, PeerTopic> topics : read.values()) {
+        boolean retry = System.nanoTime() - retriedNs > RETRY_REJECTED.toNanos();
+        retriedNs = retry ? System.nanoTime() : retriedNs;
+        for (Map<UUID, PeerTopic> all : read.values()) {
+            Map<UUID, PeerTopic> topics = new HashMap<>(all);
+            topics.keySet().removeIf(id -> !retry && rejected.contains(id));
             if (!writes(known, topics).isEmpty() && isUpgraded()) {
                 // After the peer's state, and from the controller's present metadata: a broker that has just returned
                 // lacks recent fences.
@@ -223,6 +231,7 @@ public final class SourceCloser implements AutoCloseable {
                             step.step() == Hold.Step.RELEASED));
                 }
                 log(last, ids.size());
+                ids.forEach(rejected::remove);
                 return;
             } catch (NoAnswerException e) {
                 if (!(e.reason() instanceof BridgeException refusal)
