@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
+import java.util.Objects;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.bridge.timers.LongTimers;
@@ -132,6 +133,9 @@ public final class AccessCheck {
                 .collect(Collectors.groupingBy(acl -> acl.pattern().name()))
                 .forEach((topic, copied) -> Optional.ofNullable(access.readers().get(topic))
                         .ifPresent(readers -> outdated.addAll(Restriction.outdated(copied, readers))));
+        // Without the sync nothing replaces them, and operators revoke WRITE on the source to prepare a move.
+        outdated.removeIf(acl -> !syncs && !isDeny(acl)
+                && !Objects.requireNonNull(access.readers().get(acl.pattern().name())).withholds(acl.entry()));
         List<AclBinding> removable = outdated.stream()
                 .filter(acl -> access.local().mayAlter() && present.contains(acl))
                 .filter(acl -> !isDeny(acl)
@@ -149,7 +153,8 @@ public final class AccessCheck {
                         view, calls.mirror(), facts.definition().sinceGeneration()));
         Set<AclBinding> recorded = new HashSet<>(records.acls());
         outdated.stream().filter(acl -> !left.contains(acl)).forEach(recorded::remove);
-        recorded.removeIf(acl -> !facts.own().containsKey(acl.pattern().name()));
+        // The ACLs of a deleted topic stay, and would apply to the next topic of its name.
+        recorded.removeIf(acl -> !facts.own().containsKey(acl.pattern().name()) && !present.contains(acl));
         calls.state().write(records.changes(recorded, calls.nowMs()));
         return AclTexts.sorted(left);
     }
