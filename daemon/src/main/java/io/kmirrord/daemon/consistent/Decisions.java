@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent;
 
+import io.kmirrord.daemon.sync.groups.LocalGroups;
+import java.util.HashMap;
+import io.kmirrord.daemon.sync.groups.GroupScope;
+import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.bridge.wire.JournalTopics;
 import io.kmirrord.daemon.consistent.journal.CleanerLimits;
 import io.kmirrord.daemon.consistent.journal.Decision;
@@ -149,13 +153,21 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the decision of a survey's points, with sets that open independently of each other. */
-    Decision bySet(Decision decision, Survey survey, String operationId) {
+    /**
+     * Returns the decision of a survey's points, with sets that open independently of each other.
+     *
+     * @param opens whether a topic outside the decision is stopped, or is about to be
+     */
+    Decision bySet(Scope scope, Decision decision, Survey survey, Predicate<String> opens, String operationId) {
+        Decision lowered;
         try (DestinationClient destination = open()) {
-            return OffsetCeilings.read(survey, journal, destination.client())
-                    .apply(decision)
-                    .inParts(survey.parts(decision), operationId);
+            lowered = OffsetCeilings.read(survey, journal, destination.client()).apply(decision, opens);
         }
+        Map<String, Set<String>> local = new HashMap<>(calls.state().readOwn(view -> LocalGroups.recorded(view, calls.mirror(), GroupType.CONSUMER)));
+        local.keySet().removeAll(survey.contents().links().groups());
+        DestinationGroups groups = new DestinationGroups(calls.parts().groups());
+        return groups.namingActive(groups.keeping(lowered, local), new GroupScope(scope.settings().groups()))
+                .inParts(survey.parts(decision), operationId);
     }
 
     /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent;
 
+import io.kmirrord.statemachine.Position;
 import static io.kmirrord.daemon.consistent.journal.Journal.DESTINATION;
 import static io.kmirrord.daemon.consistent.journal.LogScanner.response;
 import static io.kmirrord.daemon.shard.Calls.await;
@@ -121,19 +122,19 @@ record GroupReset(
             TopicPartition partition = new TopicPartition(ceiling.topic(), ceiling.partition());
             CommittedOffset now =
                     present.offsets().getOrDefault(ceiling.group(), Map.of()).get(partition);
-            DesiredTopic topic = scope.topics().get(ceiling.topic());
             Recorded state = scope.states().get(partition);
-            if (now != null
-                    && now.offset() > ceiling.offset()
-                    && topic != null
-                    && topic.state() == Desired.STOPPED
-                    && state != null
-                    && (state.state() != StateName.STOPPED || now.offset() <= state.openedAt())) {
+            if (now != null && now.offset() > ceiling.offset() && state != null && isRewindable(state, now.offset(), ceiling.offset())) {
                 changes.commits()
                         .computeIfAbsent(ceiling.group(), group -> new HashMap<>())
                         .put(partition, new OffsetAndMetadata(ceiling.offset(), ceiling.metadata()));
             }
         }
+    }
+
+    /** A group that has passed the mark keeps its offset if the ceiling is the end of the mirrored records, which is the same position. */
+    private static boolean isRewindable(Recorded state, long offset, long ceiling) {
+        Position position = state.position();
+        return (state.state() != StateName.STOPPED || offset <= state.openedAt()) && (position == null || !position.isKnown() || ceiling < position.lmo());
     }
 
     private static Changes compare(Decision decision, GroupScope synced, Set<String> active, GroupOffsets present) {

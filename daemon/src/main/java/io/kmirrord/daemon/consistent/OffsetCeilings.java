@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent;
 
+import java.util.function.Predicate;
 import io.kmirrord.daemon.consistent.journal.Decision;
 import io.kmirrord.daemon.consistent.journal.Journal;
 import io.kmirrord.daemon.consistent.journal.LeaderOffsets;
@@ -94,8 +95,8 @@ record OffsetCeilings(List<Decision.Offset> offsets) {
                 .toList();
     }
 
-    /** Lowers a decision's own offsets, and adds the ceilings of the other topics. */
-    Decision apply(Decision decision) {
+    /** Lowers a decision's own offsets, and adds the ceilings of the other topics that open. */
+    Decision apply(Decision decision, Predicate<String> opens) {
         Map<List<Object>, Decision.Offset> ceilings =
                 offsets.stream().collect(Collectors.toMap(OffsetCeilings::key, offset -> offset));
         List<Decision.Offset> own = decision.offsets().stream()
@@ -106,7 +107,7 @@ record OffsetCeilings(List<Decision.Offset> offsets) {
         return decision.withOffsets(
                 own,
                 offsets.stream()
-                        .filter(offset -> !decision.topics().containsKey(offset.topic()))
+                        .filter(offset -> !decision.topics().containsKey(offset.topic()) && opens.test(offset.topic()))
                         .toList());
     }
 

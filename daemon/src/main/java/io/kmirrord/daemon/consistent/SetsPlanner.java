@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent;
 
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.daemon.consistent.journal.Decision;
 import io.kmirrord.daemon.consistent.journal.Scope;
 import io.kmirrord.daemon.consistent.plan.Links;
@@ -65,6 +66,11 @@ record SetsPlanner(
     private Result plan(Scope scope, List<List<String>> storedSets, String unordered) throws NoRecoveryPoint {
         Set<String> open =
                 storedSets.stream().flatMap(List::stream).filter(wanted).collect(Collectors.toCollection(HashSet::new));
+        // The command opens the selected topics outside these sets, at the latest after the response.
+        Set<String> opens = scope.topics().values().stream()
+                .filter(topic -> topic.state() == Desired.STOPPED || (wanted.test(topic.topic()) && !open.contains(topic.topic())))
+                .map(DesiredTopic::topic)
+                .collect(Collectors.toSet());
         Map<String, Long> limitsMs = new HashMap<>();
         calls.state()
                 .readOwn(view -> view.rpoLimits(calls.mirror()))
@@ -91,7 +97,7 @@ record SetsPlanner(
                     .toList();
             if (unready.isEmpty()) {
                 decision = Optional.of(
-                        supervisor.decisions.bySet(preview.decision().orElseThrow(), survey, operationId));
+                        supervisor.decisions.bySet(scope, preview.decision().orElseThrow(), survey, opens::contains, operationId));
             }
             unconfirmed.putAll(confirmed ? Map.of() : old);
             undecided |= survey.blocked().stream().anyMatch(Verdict.Blocked::undecided)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent;
 
+import io.kmirrord.daemon.sync.groups.GroupScope;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.consistent.journal.Decision;
@@ -244,6 +245,26 @@ class FailoverTest {
     }
 
     @Test
+    void aGroupThatRunsOnBothClustersIsNotAdvanced() {
+        groups.commit("app", A, new CommittedOffset(3, -1, "own"));
+        groups.commit("unsynced", A, new CommittedOffset(60, -1, "truncated"));
+        decision = new DestinationGroups(groups).keeping(decision, Map.of("app", Set.of("a"), "unsynced", Set.of("a")));
+        step();
+        TOPICS.forEach(this::rewound);
+        step();
+        assertThat(groups.committed("app", A)).isEqualTo(new CommittedOffset(3, -1, "own"));
+        assertThat(groups.committed("unsynced", A)).isEqualTo(new CommittedOffset(50, -1, ""));
+    }
+
+    @Test
+    void aGroupWithMembersThatKeepsANewerOffsetIsNamed() {
+        groups.kind("local", GroupList.Kind.ACTIVE);
+        Decision lowered = decision.withOffsets(List.of(), List.of(new Decision.Offset("local", "d", 0, 1, ""), new Decision.Offset("app", "d", 0, 1, "")));
+        assertThat(new DestinationGroups(groups).namingActive(lowered, new GroupScope(scope().settings().groups())).point().notCovered())
+                .singleElement().asString().startsWith("group local,");
+    }
+
+    @Test
     void aGroupReturnsToThePointInAStoppedTopicOutsideTheSets() {
         Stream.of("d", "e").forEach(name -> {
             states.desired("m", name, id(name), 1, 0, name.equals("d") ? Desired.STOPPED : Desired.MIRRORING);
@@ -255,7 +276,7 @@ class FailoverTest {
                         new Decision.Offset("forwarder", "e", 0, 20, ""),
                         new Decision.Offset("unsynced", "a", 0, 3, ""),
                         new Decision.Offset("app", "a", 0, 45, "")))
-                .apply(decision);
+                .apply(decision, "d"::equals);
         step();
         TOPICS.forEach(this::rewound);
         step();

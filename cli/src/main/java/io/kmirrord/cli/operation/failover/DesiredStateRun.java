@@ -58,12 +58,13 @@ public record DesiredStateRun(
 
     /** Makes the change. Only a stop needs confirmation; the other changes can be undone. */
     public ChangeReport carryOut(Destination destination, Consent consent) {
-        SetSelection sets = sets(destination);
-        DesiredStatePlan plan = new DesiredStatePlan(verb, call.mirror(), patterns, gap).with(sets);
+        DesiredStatePlan plan = new DesiredStatePlan(verb, call.mirror(), patterns, gap);
         Stamp stamp = call.stamp();
-        if (verb.stops()) {
-            confirm(destination, consent, plan, stamp);
+        if (verb.stops() && consent.isOpen() && !change.dryRun()) {
+            confirm(destination, consent, plan.with(sets(destination)), stamp);
         }
+        // After the prompt, during which a topic can start or get its first transaction.
+        SetSelection sets = sets(destination);
         // The confirmation may have taken a long time, and the stop time determines which source records count as
         // later.
         Stamp agreed = stamp.at(call.clock().millis());
@@ -88,7 +89,7 @@ public record DesiredStateRun(
                 verb.stops() && change.dryRun() ? check(destination).deleted() : Set.of();
         ChangeReport report =
                 carried.run(destination, view -> sized.withDeleted(deleted).decide(view, agreed));
-        Optional<SetsReport> preview = preview(destination, plan, consent);
+        Optional<SetsReport> preview = preview(destination, sized, consent);
         return withNext(preview.isPresent() ? preview.get().addTo(report) : report, destination, sets, preview);
     }
 
@@ -173,9 +174,6 @@ public record DesiredStateRun(
 
     /** A stop cannot be undone, so the operator confirms that this is the intended mirror. */
     private void confirm(Destination destination, Consent consent, DesiredStatePlan planned, Stamp stamp) {
-        if (!consent.isOpen() || change.dryRun()) {
-            return;
-        }
         var plan = destination.readToEnd(view -> planned.decide(view, stamp));
         if (plan.records().isEmpty()) {
             return;

@@ -216,9 +216,7 @@ record SetsRun(Invocation call, Destination destination, DesiredStatePlan plan, 
                 .forEachSet(
                         view,
                         sets(),
-                        plan.verb() == DesiredStateVerb.FAILOVER
-                                ? ScopedFailover.Sets.EACH_WHOLE
-                                : ScopedFailover.Sets.EACH,
+                        plan.verb() == DesiredStateVerb.STOP ? ScopedFailover.Sets.EACH : ScopedFailover.Sets.EACH_WHOLE,
                         preview,
                         expiresMs);
     }
