@@ -55,7 +55,9 @@ public record GapSizes(Map<PartitionId, PartitionProgress> reports, long nowMs, 
         }
         List<PartitionProgress> known =
                 partitions.stream().map(Optional::orElseThrow).toList();
-        if (sourceStays && known.stream().allMatch(report -> report.sourceAwaySinceMs() < 0)) {
+        if (sourceStays
+                && known.stream()
+                        .allMatch(report -> report.sourceAwaySinceMs() < 0 && nowMs - report.atMs() <= MARGIN_MS)) {
             return 0;
         }
         long rewindMs = rewindMs(facts);

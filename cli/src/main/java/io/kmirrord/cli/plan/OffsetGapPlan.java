@@ -48,7 +48,10 @@ public record OffsetGapPlan(Optional<Long> flag, GapSizes sizes, long confirmedL
 
     /** Returns a topic's gap, as in its desired state. A repeated command keeps the gap of the first. */
     public long of(MirrorSnapshot facts, DesiredTopic topic) {
-        return topic.state() == Desired.STOPPED
+        // The applications may have continued on the source after a promotion that has not finished.
+        boolean keeps = topic.state() == Desired.STOPPED
+                && (topic.desired().offsetGap() != OffsetGaps.LOSSLESS || isOpen(facts, topic));
+        return keeps
                 ? flag.orElse(topic.desired().offsetGap())
                 : chosen(facts).orElseGet(() -> sizes.of(facts, topic, confirmedLoss));
     }

@@ -130,6 +130,24 @@ final class GapSizesTest {
     }
 
     @Test
+    void anOldReportDoesNotShowThatTheSourceWorks() {
+        assertThat(written(DesiredStateVerb.STOP, derived(DesiredStateVerb.STOP, NOW_MS + 600_000)))
+                .containsEntry("users", MILLION);
+    }
+
+    @Test
+    void aFailoverAfterAnUnfinishedPromotionLeavesAGap() {
+        new DesiredStatePlan(DesiredStateVerb.PROMOTE, "west", ALL)
+                .decide(cluster.state.view(), STAMP)
+                .records()
+                .forEach(cluster.state::seed);
+        cluster.state.seed(Samples.state("west", "users", 0, StateName.STOPPED, 9));
+        assertThat(written(DesiredStateVerb.FAILOVER))
+                .containsEntry("orders", MILLION)
+                .doesNotContainKey("users");
+    }
+
+    @Test
     void aChosenSizeAppliesToEveryTopic() {
         assertThat(written(DesiredStateVerb.FAILOVER, new OffsetGapPlan(Optional.of(5_000L)))
                         .values())

@@ -114,7 +114,7 @@ final class RecoverySetsTest {
                         "`mirrorctl plan failover west --topics 'ord.*' --consistent`",
                         "`mirrorctl failover west --topics 'ord.*' --drill --accept TORN_TRANSACTIONS`");
         assertThat(run("failover west --consistent --exclude users --yes").err())
-                .contains("plain `mirrorctl failover west --topics orders`");
+                .contains("`mirrorctl failover west --topics orders --accept TORN_TRANSACTIONS`");
     }
 
     @Test
@@ -132,7 +132,11 @@ final class RecoverySetsTest {
     void optionsThatWouldBeIgnoredAreRejectedBeforeAnyRequest() {
         refused(cluster, run("failover west --consistent --exclude order --yes"), CliError.NO_TOPIC_MATCHES, "order");
         refused(cluster, run("failover west --exclude orders --yes"), CliError.CONTRADICTION, "--exclude");
-        refused(cluster, run("failover west --consistent --accept TORN_TRANSACTIONS --yes"), CliError.CONTRADICTION, "--consistent");
+        refused(
+                cluster,
+                run("failover west --consistent --accept TORN_TRANSACTIONS --yes"),
+                CliError.CONTRADICTION,
+                "--consistent");
         refused(cluster, run("plan failover west --exclude orders"), CliError.CONTRADICTION, "--exclude");
         assertThat(run("failover west --consistent --confirm-loss -2 --yes").exitCode())
                 .isEqualTo(ExitCode.USAGE);

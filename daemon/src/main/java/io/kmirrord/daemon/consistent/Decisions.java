@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent;
 
-import io.kmirrord.daemon.sync.groups.LocalGroups;
-import java.util.HashMap;
-import io.kmirrord.daemon.sync.groups.GroupScope;
-import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.bridge.wire.JournalTopics;
 import io.kmirrord.daemon.consistent.journal.CleanerLimits;
 import io.kmirrord.daemon.consistent.journal.Decision;
@@ -17,6 +13,9 @@ import io.kmirrord.daemon.consistent.plan.Verdict;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.DestinationClient;
+import io.kmirrord.daemon.sync.groups.GroupScope;
+import io.kmirrord.daemon.sync.groups.GroupType;
+import io.kmirrord.daemon.sync.groups.LocalGroups;
 import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.OrderSetting;
@@ -29,6 +28,7 @@ import io.kmirrord.statetopic.BadPatternException;
 import io.kmirrord.statetopic.TopicOrder;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -163,10 +163,13 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
         try (DestinationClient destination = open()) {
             lowered = OffsetCeilings.read(survey, journal, destination.client()).apply(decision, opens);
         }
-        Map<String, Set<String>> local = new HashMap<>(calls.state().readOwn(view -> LocalGroups.recorded(view, calls.mirror(), GroupType.CONSUMER)));
+        Map<String, Set<String>> local = new HashMap<>(
+                calls.state().readOwn(view -> LocalGroups.recorded(view, calls.mirror(), GroupType.CONSUMER)));
         local.keySet().removeAll(survey.contents().links().groups());
         DestinationGroups groups = new DestinationGroups(calls.parts().groups());
-        return groups.namingActive(groups.keeping(lowered, local), new GroupScope(scope.settings().groups()))
+        return groups.namingActive(
+                        groups.keeping(lowered, local),
+                        new GroupScope(scope.settings().groups()))
                 .inParts(survey.parts(decision), operationId);
     }
 

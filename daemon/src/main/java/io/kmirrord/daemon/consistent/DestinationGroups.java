@@ -1,23 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent;
 
-import java.util.ArrayList;
-import java.util.Set;
-import io.kmirrord.daemon.sync.groups.ClusterGroups;
-import io.kmirrord.daemon.sync.groups.GroupOffsets;
-import io.kmirrord.daemon.sync.groups.GroupList;
-import java.util.Objects;
-import io.kmirrord.daemon.shard.NoAnswerException;
-import io.kmirrord.statemachine.settings.NameList;
-import java.util.Map;
-import io.kmirrord.statemachine.Rewind;
-import java.util.function.Predicate;
-import io.kmirrord.daemon.consistent.journal.Decision;
-import java.util.List;
-import io.kmirrord.daemon.sync.groups.GroupScope;
-import io.kmirrord.statemachine.settings.Printable;
 import static io.kmirrord.daemon.consistent.journal.Journal.DESTINATION;
 import static io.kmirrord.daemon.consistent.journal.LogScanner.response;
+
+import io.kmirrord.daemon.consistent.journal.Decision;
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.sync.groups.ClusterGroups;
+import io.kmirrord.daemon.sync.groups.GroupList;
+import io.kmirrord.daemon.sync.groups.GroupOffsets;
+import io.kmirrord.daemon.sync.groups.GroupScope;
+import io.kmirrord.statemachine.Rewind;
+import io.kmirrord.statemachine.settings.NameList;
+import io.kmirrord.statemachine.settings.Printable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** Adapts a decision to the groups that run on the destination. Blocks, and fails with {@link NoAnswerException}. */
 record DestinationGroups(ClusterGroups groups) {
@@ -34,18 +35,31 @@ record DestinationGroups(ClusterGroups groups) {
         }
         GroupOffsets present = response(DESTINATION, groups.offsets(local.keySet()));
         if (!present.failed().isEmpty()) {
-            throw new NoAnswerException("the offsets of these groups cannot be read on the destination: " + NameList.of(present.failed().keySet()).stored());
+            throw new NoAnswerException("the offsets of these groups cannot be read on the destination: "
+                    + NameList.of(present.failed().keySet()).stored());
         }
-        Predicate<Decision.Offset> synced = one -> !local.getOrDefault(one.group(), Set.of()).contains(one.topic());
-        List<Decision.Offset> offsets = new ArrayList<>(decision.offsets().stream().filter(synced).toList());
-        present.offsets().forEach((group, own) -> own.forEach((partition, now) -> {
-            if (decision.hasTarget(partition) && local.getOrDefault(group, Set.of()).contains(partition.topic())) {
-                Rewind rewind = Objects.requireNonNull(decision.topics().get(partition.topic())).rewind();
-                long end = Objects.requireNonNull(rewind.partitions().get(partition.partition())).end();
-                offsets.add(new Decision.Offset(group, partition.topic(), partition.partition(), Math.min(now.offset(), end), now.offset() <= end ? now.metadata() : ""));
-            }
-        }));
-        return decision.withOffsets(offsets, decision.ceilings().stream().filter(synced).toList());
+        Predicate<Decision.Offset> synced =
+                one -> !local.getOrDefault(one.group(), Set.of()).contains(one.topic());
+        List<Decision.Offset> offsets =
+                new ArrayList<>(decision.offsets().stream().filter(synced).toList());
+        present.offsets()
+                .forEach((group, own) -> own.forEach((partition, now) -> {
+                    if (decision.hasTarget(partition)
+                            && local.getOrDefault(group, Set.of()).contains(partition.topic())) {
+                        Rewind rewind = Objects.requireNonNull(decision.topics().get(partition.topic()))
+                                .rewind();
+                        long end = Objects.requireNonNull(rewind.partitions().get(partition.partition()))
+                                .end();
+                        offsets.add(new Decision.Offset(
+                                group,
+                                partition.topic(),
+                                partition.partition(),
+                                Math.min(now.offset(), end),
+                                now.offset() <= end ? now.metadata() : ""));
+                    }
+                }));
+        return decision.withOffsets(
+                offsets, decision.ceilings().stream().filter(synced).toList());
     }
 
     /** Names the groups whose ceilings cannot be applied, because Kafka rejects commits for a group with members. */
@@ -54,13 +68,16 @@ record DestinationGroups(ClusterGroups groups) {
             return decision;
         }
         GroupList list = response(DESTINATION, groups.list(scope));
-        return decision.changing(decision.point().changedOffsets(), decision.ceilings().stream()
-                .map(Decision.Offset::group)
-                .distinct()
-                .filter(group -> list.groups().get(group) == GroupList.Kind.ACTIVE)
-                .sorted()
-                .limit(MOST_NAMED)
-                .map(group -> "group " + Printable.shortLine(group) + ", which has members and keeps offsets that can be newer than the recovery point")
-                .toList());
+        return decision.changing(
+                decision.point().changedOffsets(),
+                decision.ceilings().stream()
+                        .map(Decision.Offset::group)
+                        .distinct()
+                        .filter(group -> list.groups().get(group) == GroupList.Kind.ACTIVE)
+                        .sorted()
+                        .limit(MOST_NAMED)
+                        .map(group -> "group " + Printable.shortLine(group)
+                                + ", which has members and keeps offsets that can be newer than the recovery point")
+                        .toList());
     }
 }

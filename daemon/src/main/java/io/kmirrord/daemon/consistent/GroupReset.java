@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent;
 
-import io.kmirrord.statemachine.Position;
 import static io.kmirrord.daemon.consistent.journal.Journal.DESTINATION;
 import static io.kmirrord.daemon.consistent.journal.LogScanner.response;
 import static io.kmirrord.daemon.shard.Calls.await;
@@ -19,12 +18,11 @@ import io.kmirrord.daemon.sync.groups.GroupOffsets;
 import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.daemon.sync.groups.OffsetParts;
-import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.settings.NameList;
-import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -123,7 +121,10 @@ record GroupReset(
             CommittedOffset now =
                     present.offsets().getOrDefault(ceiling.group(), Map.of()).get(partition);
             Recorded state = scope.states().get(partition);
-            if (now != null && now.offset() > ceiling.offset() && state != null && isRewindable(state, now.offset(), ceiling.offset())) {
+            if (now != null
+                    && now.offset() > ceiling.offset()
+                    && state != null
+                    && isRewindable(state, now.offset(), ceiling.offset())) {
                 changes.commits()
                         .computeIfAbsent(ceiling.group(), group -> new HashMap<>())
                         .put(partition, new OffsetAndMetadata(ceiling.offset(), ceiling.metadata()));
@@ -134,7 +135,8 @@ record GroupReset(
     /** A group that has passed the mark keeps its offset if the ceiling is the end of the mirrored records, which is the same position. */
     private static boolean isRewindable(Recorded state, long offset, long ceiling) {
         Position position = state.position();
-        return (state.state() != StateName.STOPPED || offset <= state.openedAt()) && (position == null || !position.isKnown() || ceiling < position.lmo());
+        return (state.state() != StateName.STOPPED || offset <= state.openedAt())
+                && (position == null || !position.isKnown() || ceiling < position.lmo());
     }
 
     private static Changes compare(Decision decision, GroupScope synced, Set<String> active, GroupOffsets present) {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent;
 
-import io.kmirrord.statemachine.Desired;
 import io.kmirrord.daemon.consistent.journal.Decision;
 import io.kmirrord.daemon.consistent.journal.Scope;
 import io.kmirrord.daemon.consistent.plan.Links;
 import io.kmirrord.daemon.consistent.plan.NoRecoveryPoint;
 import io.kmirrord.daemon.consistent.plan.Verdict;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
 import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoverySets.Status;
@@ -68,7 +68,8 @@ record SetsPlanner(
                 storedSets.stream().flatMap(List::stream).filter(wanted).collect(Collectors.toCollection(HashSet::new));
         // The command opens the selected topics outside these sets, at the latest after the response.
         Set<String> opens = scope.topics().values().stream()
-                .filter(topic -> topic.state() == Desired.STOPPED || (wanted.test(topic.topic()) && !open.contains(topic.topic())))
+                .filter(topic -> topic.state() == Desired.STOPPED
+                        || (wanted.test(topic.topic()) && !open.contains(topic.topic())))
                 .map(DesiredTopic::topic)
                 .collect(Collectors.toSet());
         Map<String, Long> limitsMs = new HashMap<>();
@@ -96,8 +97,8 @@ record SetsPlanner(
                             set.status() == Status.BLOCKED || (set.status() == Status.NEEDS_CONFIRMATION && !confirmed))
                     .toList();
             if (unready.isEmpty()) {
-                decision = Optional.of(
-                        supervisor.decisions.bySet(scope, preview.decision().orElseThrow(), survey, opens::contains, operationId));
+                decision = Optional.of(supervisor.decisions.bySet(
+                        scope, preview.decision().orElseThrow(), survey, opens::contains, operationId));
             }
             unconfirmed.putAll(confirmed ? Map.of() : old);
             undecided |= survey.blocked().stream().anyMatch(Verdict.Blocked::undecided)

@@ -77,6 +77,7 @@ public final class SourceCloser implements AutoCloseable {
 
     /** The topics for which the controller has rejected a hold. */
     private final Set<UUID> rejected = new HashSet<>();
+
     private long retriedNs = System.nanoTime();
 
     private List<HeldTopics> reported = List.of();

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.partition;
 import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.Phase;
+import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.controller.ControllerCalls;
 import io.kmirrord.statemachine.Effect;
@@ -24,10 +25,12 @@ import java.util.concurrent.CompletionException;
  * concurrently with the daemon. Thread-safe; blocks.
  */
 public final class FenceStop {
+    private final BridgeClient bridge;
     private final BridgeEffects local;
     private final ControllerEffects controller;
 
     public FenceStop(BridgeClient bridge, ControllerCalls calls) {
+        this.bridge = bridge;
         local = new BridgeEffects(bridge);
         controller = new ControllerEffects(calls, local, new FencesInForce(bridge));
     }
@@ -73,11 +76,20 @@ public final class FenceStop {
         }
         local.abortOpen(partition, new Effect.AbortOpen(id)).join();
         // Never omitted: the settings and the daemons' versions are in the state topic.
-        long gap = offsetGap.orElse(StreamsTopics.isInternal(partition.topic()) ? 0 : OffsetGaps.UNKNOWN_RATE);
+        long gap = offsetGap.orElseGet(() -> isExempt(partition, log) ? 0 : OffsetGaps.UNKNOWN_RATE);
         (gap > 0 ? local.putGap(partition, id, gap) : local.putMark(partition, id)).join();
         controller
                 .openPartition(partition, new Effect.OpenPartition(id, stopEpoch))
                 .join();
         return Optional.empty();
+    }
+
+    private boolean isExempt(MirrorPartition partition, Response.PartitionDescription log) {
+        return StreamsTopics.isInternal(partition.topic())
+                || bridge.send(
+                                new Request.DescribeStop(partition.bridgeId(), log.leaderEpoch(), log.logEndOffset()),
+                                Response.StopFacts.class)
+                        .join()
+                        .stateLog();
     }
 }

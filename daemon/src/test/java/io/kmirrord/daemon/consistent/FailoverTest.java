@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent;
 
-import io.kmirrord.daemon.sync.groups.GroupScope;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.consistent.journal.Decision;
@@ -14,6 +13,7 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupList;
+import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Memory;
@@ -259,9 +259,16 @@ class FailoverTest {
     @Test
     void aGroupWithMembersThatKeepsANewerOffsetIsNamed() {
         groups.kind("local", GroupList.Kind.ACTIVE);
-        Decision lowered = decision.withOffsets(List.of(), List.of(new Decision.Offset("local", "d", 0, 1, ""), new Decision.Offset("app", "d", 0, 1, "")));
-        assertThat(new DestinationGroups(groups).namingActive(lowered, new GroupScope(scope().settings().groups())).point().notCovered())
-                .singleElement().asString().startsWith("group local,");
+        Decision lowered = decision.withOffsets(
+                List.of(),
+                List.of(new Decision.Offset("local", "d", 0, 1, ""), new Decision.Offset("app", "d", 0, 1, "")));
+        assertThat(new DestinationGroups(groups)
+                        .namingActive(lowered, new GroupScope(scope().settings().groups()))
+                        .point()
+                        .notCovered())
+                .singleElement()
+                .asString()
+                .startsWith("group local,");
     }
 
     @Test

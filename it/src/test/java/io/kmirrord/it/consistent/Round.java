@@ -110,11 +110,13 @@ final class Round {
         note("destination: " + after);
         if (failover.refused()) {
             // The default failover rewinds the other sets.
-            (mode == Mode.CONSISTENT ? before : Map.<TopicPartition, Offsets>of()).forEach((partition, offsets) -> assertThat(after)
-                    .as("a rejected failover truncates nothing")
-                    .hasEntrySatisfying(
-                            partition,
-                            now -> assertThat(now.highWatermark()).isGreaterThanOrEqualTo(offsets.highWatermark())));
+            (mode == Mode.CONSISTENT ? before : Map.<TopicPartition, Offsets>of())
+                    .forEach((partition, offsets) -> assertThat(after)
+                            .as("a rejected failover truncates nothing")
+                            .hasEntrySatisfying(
+                                    partition,
+                                    now -> assertThat(now.highWatermark())
+                                            .isGreaterThanOrEqualTo(offsets.highWatermark())));
             Mode.PLAIN.failover(fixture);
         }
         names.topics()

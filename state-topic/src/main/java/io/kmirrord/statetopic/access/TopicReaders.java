@@ -51,9 +51,12 @@ public record TopicReaders(Set<AccessControlEntry> entries, boolean closed) {
 
     /** Returns whether an entry lets a principal read to whom no entry of this topic allows it. */
     public boolean withholds(AccessControlEntry allow) {
-        return closed && covers(allow, AclOperation.READ) && reading(entries, AclPermissionType.ALLOW)
-                .noneMatch(one -> (one.principal().equals(EVERYONE) || one.principal().equals(allow.principal()))
-                        && (one.host().equals(ANY_HOST) || one.host().equals(allow.host())));
+        return closed
+                && covers(allow, AclOperation.READ)
+                && reading(entries, AclPermissionType.ALLOW)
+                        .noneMatch(one -> (one.principal().equals(EVERYONE)
+                                        || one.principal().equals(allow.principal()))
+                                && (one.host().equals(ANY_HOST) || one.host().equals(allow.host())));
     }
 
     /** Returns the DENYs of READ. A DENY of WRITE or one for everyone closes a source, and must not close its standby. */

@@ -72,7 +72,8 @@ final class RestrictionTest {
     @Test
     void onlyALostPermissionToReadCountsAsWithheld() {
         TopicReaders source = TopicReaders.of(acls("ALLOW ALL orders alice").covering(AclIndex.topic("orders")), false);
-        assertThat(acls("ALLOW READ orders alice", "ALLOW WRITE orders app", "ALLOW READ orders bob").covering(AclIndex.topic("orders")))
+        assertThat(acls("ALLOW READ orders alice", "ALLOW WRITE orders app", "ALLOW READ orders bob")
+                        .covering(AclIndex.topic("orders")))
                 .filteredOn(source::withholds)
                 .extracting(AccessControlEntry::principal)
                 .containsExactly("User:bob");

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.codec;
 
-import io.kmirrord.statemachine.view.RecoverySets;
-import io.kmirrord.statemachine.view.RecoveryProblem;
-import io.kmirrord.statemachine.view.RecoveryPoint;
-import io.kmirrord.statemachine.view.RecoveryCause;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kmirrord.statemachine.view.RecoveryCause;
+import io.kmirrord.statemachine.view.RecoveryPoint;
+import io.kmirrord.statemachine.view.RecoveryProblem;
+import io.kmirrord.statemachine.view.RecoverySets;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -34,7 +34,9 @@ public final class Commands {
     /** Returns the steps that discard a mirror topic and replicate it again, as a clause. */
     public static String fromScratch(String mirror, String topic) {
         String selection = mirror + " --topics " + topic;
-        return "run `mirrorctl stop " + selection + " --accept TORN_TRANSACTIONS`, delete the topic on the destination, and then run `mirrorctl start " + selection + "`";
+        return "run `mirrorctl stop " + selection
+                + " --accept TORN_TRANSACTIONS`, delete the topic on the destination, and then run `mirrorctl start "
+                + selection + "`";
     }
 
     /** Returns a message from a cluster, with {@code --cluster} in each command that does not name a cluster yet. */

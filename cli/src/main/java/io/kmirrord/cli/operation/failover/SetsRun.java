@@ -24,12 +24,12 @@ import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.SetsReport;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.codec.SetsOutcome;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import io.kmirrord.statemachine.view.RecoveryCause;
-import io.kmirrord.statemachine.codec.SetsOutcome;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
@@ -216,7 +216,9 @@ record SetsRun(Invocation call, Destination destination, DesiredStatePlan plan, 
                 .forEachSet(
                         view,
                         sets(),
-                        plan.verb() == DesiredStateVerb.STOP ? ScopedFailover.Sets.EACH : ScopedFailover.Sets.EACH_WHOLE,
+                        plan.verb() == DesiredStateVerb.STOP
+                                ? ScopedFailover.Sets.EACH
+                                : ScopedFailover.Sets.EACH_WHOLE,
                         preview,
                         expiresMs);
     }

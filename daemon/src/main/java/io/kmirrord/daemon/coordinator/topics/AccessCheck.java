@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import java.util.Objects;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.bridge.timers.LongTimers;
@@ -29,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -134,8 +134,10 @@ public final class AccessCheck {
                 .forEach((topic, copied) -> Optional.ofNullable(access.readers().get(topic))
                         .ifPresent(readers -> outdated.addAll(Restriction.outdated(copied, readers))));
         // Without the sync nothing replaces them, and operators revoke WRITE on the source to prepare a move.
-        outdated.removeIf(acl -> !syncs && !isDeny(acl)
-                && !Objects.requireNonNull(access.readers().get(acl.pattern().name())).withholds(acl.entry()));
+        outdated.removeIf(acl -> !syncs
+                && !isDeny(acl)
+                && !Objects.requireNonNull(access.readers().get(acl.pattern().name()))
+                        .withholds(acl.entry()));
         List<AclBinding> removable = outdated.stream()
                 .filter(acl -> access.local().mayAlter() && present.contains(acl))
                 .filter(acl -> !isDeny(acl)

@@ -60,8 +60,10 @@ record StartAccess(Optional<TopicAccess> compared, Map<String, String> unknown, 
                             TopicAccess.read(calls, facts, names(topics), names(created)), Map.of(), accepted);
         } catch (NoAnswerException e) {
             Map<String, String> unknown = new HashMap<>();
-            created.stream().filter(_ -> !accepted).forEach(topic ->
-                    unknown.put(topic.name(), "cannot tell who may read '" + topic.name() + "': " + e.getMessage()));
+            created.stream()
+                    .filter(_ -> !accepted)
+                    .forEach(topic -> unknown.put(
+                            topic.name(), "cannot tell who may read '" + topic.name() + "': " + e.getMessage()));
             return new StartAccess(Optional.empty(), unknown, accepted);
         }
     }

@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * @param reports about groups that are not synced, one from each daemon that ever coordinated the mirror
  * @param topics their desired states
  * @param partitions their recorded states in the topic's current generation
- * @param switching topics that an unfinished switchover has closed on the source
+ * @param switching topics that an unfinished switchover has closed on the source; all during a drill, whose applications read the others too
  */
 record GroupFacts(
         @Nullable GroupSettings settings,
@@ -285,10 +285,12 @@ record GroupFacts(
                     type,
                     desiredStates,
                     recorded,
-                    SyncReports.of(view, mirror, UnfinishedSwitchover.SUBJECT).values().stream()
-                            .flatMap(report -> report.skipped().stream())
-                            .map(Skipped::name)
-                            .collect(Collectors.toSet()));
+                    !view.drilled(mirror).isEmpty()
+                            ? desiredStates.keySet()
+                            : SyncReports.of(view, mirror, UnfinishedSwitchover.SUBJECT).values().stream()
+                                    .flatMap(report -> report.skipped().stream())
+                                    .map(Skipped::name)
+                                    .collect(Collectors.toSet()));
         });
     }
 

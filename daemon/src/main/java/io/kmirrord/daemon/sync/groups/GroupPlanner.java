@@ -186,6 +186,12 @@ final class GroupPlanner {
     }
 
     GroupPlan plan(OffsetSnapshots.Released released) {
+        // Once such a partition is recorded, the end of its first replication is no longer looked up.
+        released.firstEnds().forEach((partition, end) -> {
+            if (end == OffsetSnapshots.UNREAD) {
+                undecided.add(partition);
+            }
+        });
         if (heldBack) {
             released.awaited()
                     .forEach((topic, until) -> skip(

@@ -31,7 +31,7 @@ final class OffsetSnapshots {
     private static final long LAST_PAUSE_MS = 400;
 
     /** Stands for the end of a source partition that could not be read, until a later reading bounds it. */
-    private static final long UNREAD = Long.MAX_VALUE;
+    static final long UNREAD = Long.MAX_VALUE;
 
     private final GroupSync.Parts parts;
     private final Map<String, Long> generations = new HashMap<>();
@@ -218,6 +218,11 @@ final class OffsetSnapshots {
         complete.removeIf(partition -> position(partition) < newest.ends().getOrDefault(partition, UNREAD));
         Map<TopicPartition, Long> unfinished = new HashMap<>(firstEnds);
         unfinished.keySet().removeIf(partition -> !isInFirstReplication(facts, partition));
+        newest.ends().forEach((partition, end) -> {
+            if (end == UNREAD && !facts.begun(partition) && !firstEnds.containsKey(partition)) {
+                unfinished.put(partition, UNREAD);
+            }
+        });
         // What an earlier coordinator committed is older than the first snapshot.
         long readMs = released.readMs() < 0 ? waiting.getFirst().readMs() : released.readMs();
         return new Released(offsets, readMs, complete, unfinished, reasons(awaited, theirs));

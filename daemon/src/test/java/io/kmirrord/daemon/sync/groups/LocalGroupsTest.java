@@ -7,10 +7,15 @@ import static io.kmirrord.daemon.sync.groups.GroupsFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -133,6 +138,19 @@ final class LocalGroupsTest {
         site.here.commit("g", A0, at(35, 3));
         round();
         site.nowMs.addAndGet(LocalGroups.GRACE_MS);
+        round();
+        assertSynced();
+    }
+
+    @Test
+    void aDrillOfAnotherTopicDoesNotCount() {
+        site.topic.put(
+                new RecordKey.MirrorTopic("m", "tested", 7, 0, "op"),
+                StateValues.topic(new UUID(2, 2), Desired.STOPPED, false, false, 0));
+        site.topic.put(new RecordKey.Drill("m", "tested"), new RecordValue.Drill(7, List.of(), 0));
+        site.here.assign("g", A0);
+        site.here.join("g");
+        site.here.commit("g", A0, at(30, 3));
         round();
         assertSynced();
     }
