@@ -72,7 +72,7 @@ final class FlinkAndSparkIT {
         Records.create(sites.cluster("west"), INPUT, Tour.PARTITIONS, 1);
         OUTPUTS.forEach(topic -> Records.create(sites.cluster("west"), topic, Tour.PARTITIONS, 1));
         Records.create(sites.cluster("west"), SPARK_OUTPUT, Tour.PARTITIONS, 1);
-        tour.mirror("jobs-.*", "failover.offset.gap=1000000000");
+        sites.mirror("jobs-.*", "failover.offset.gap=1000000000");
         EXPECTED.addAll(tour.write("west", INPUT, "first"));
         spark.start(servers("west"), BATCH);
         savepoint = flink.run(servers("west"), BATCH).result();
@@ -133,6 +133,7 @@ final class FlinkAndSparkIT {
         List<String> input = new ArrayList<>(EXPECTED);
         input.addAll(tour.write("east", INPUT, "replicated"));
         tour.requireValues("west", INPUT, input);
+        tour.awaitRecoveryPoint();
         tour.lag("jobs-.*");
         tour.write("east", INPUT, "lost");
         spark.start(servers("east"), String.valueOf(2 * Tour.BATCH));

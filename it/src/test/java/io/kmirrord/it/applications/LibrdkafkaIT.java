@@ -63,7 +63,7 @@ final class LibrdkafkaIT {
         for (int partition = 0; partition < Tour.PARTITIONS; partition++) {
             Records.write(sites.cluster("west"), new TopicPartition(INPUT, partition), BACKLOG, "p" + partition);
         }
-        tour.mirror("rdkafka-.*", "consistent.failover=true");
+        sites.mirror("rdkafka-.*");
     }
 
     @Test
@@ -107,7 +107,7 @@ final class LibrdkafkaIT {
         int copied = copied("east");
         tour.loseEast();
         application.kill();
-        tour.failOverConsistently();
+        tour.failOver();
         assertThat(copied("west")).isPositive().isLessThan(copied);
     }
 

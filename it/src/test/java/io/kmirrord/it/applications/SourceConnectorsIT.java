@@ -80,9 +80,8 @@ final class SourceConnectorsIT {
                  "schema.history.internal.kafka.topic": "%s",
                  "schema.history.internal.kafka.bootstrap.servers": "%s"}""".formatted(database.port(), HISTORY, sites.bootstrapName()));
         work("west", "first");
-        tour.mirror(
+        sites.mirror(
                 "app-.*",
-                "consistent.failover=true",
                 "consistent.failover.order=%s>%s,%s>%s;%s>%s"
                         .formatted(HISTORY, ROWS, LINES, OFFSETS, SCHEMAS, EVENTS));
     }
@@ -124,7 +123,7 @@ final class SourceConnectorsIT {
                         .hasSizeLessThan(tour.values("east", topic).size()));
         tour.loseEast();
 
-        tour.failOverConsistently();
+        tour.failOver();
         worker = startWorker("west");
         work("west", "disaster");
 

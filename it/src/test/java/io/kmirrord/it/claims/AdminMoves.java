@@ -52,8 +52,8 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         faults.cutOffSource();
         flow.write(topic -> true, List.of(Duration.ZERO));
         Map<String, TopicRules> before = TopicRules.of(flow.active().cluster());
-        Prediction prediction = Prediction.before(flow.operator(), "failover");
-        Console result = flow.operator().run("failover", "--yes", "-o", "json");
+        Prediction prediction = Prediction.before(flow.operator(), "failover", "--accept", Operator.TORN);
+        Console result = flow.operator().run("failover", "--yes", "--accept", Operator.TORN, "-o", "json");
         check(prediction, result, List.of());
         faults.repair();
         if (!hasMoved("failover", result)) {

@@ -60,7 +60,9 @@ record Moves(Flow flow, Faults faults) {
             flow.checker().transactionsAreWhole();
             overtaking.ifPresent(Overtaking::check);
         } else if (exitCode == REJECTED) {
-            exitCode = runFailover("failover");
+            exitCode = flow.has(Option.CONSISTENT)
+                    ? runFailover("failover", "--accept", Operator.TORN)
+                    : runFailover("failover");
         }
         if (exitCode != 0 && exitCode != PARTIAL_SUCCESS) {
             flow.violation("failover exits with " + exitCode + " although the destination is complete");
@@ -72,8 +74,10 @@ record Moves(Flow flow, Faults faults) {
         flow.stopped();
     }
 
-    private int runFailover(String command) {
-        Console result = predicted(command, "--yes", "--timeout", "3m", "-o", "json");
+    private int runFailover(String command, String... consent) {
+        List<String> options = new ArrayList<>(List.of("--yes", "--timeout", "3m", "-o", "json"));
+        options.addAll(List.of(consent));
+        Console result = predicted(command, options.toArray(String[]::new));
         if (result.exitCode() == 0) {
             flow.limited()
                     .ifPresent(topic -> topic.checkBound(Operator.json(result), command.endsWith("--consistent")));

@@ -15,6 +15,9 @@ import java.util.stream.StreamSupport;
 
 /** Runs {@code mirrorctl} for one mirror of a named cluster, enters each command and its output in the history, and checks the printed commands. */
 record Operator(Path namedClusters, String cluster, String mirror, History history) {
+    /** The consent with which a stop or failover rewinds nothing. */
+    static final String TORN = "TORN_TRANSACTIONS";
+
     private static final int INTERNAL_ERROR = 1;
     private static final int USAGE_ERROR = 2;
 

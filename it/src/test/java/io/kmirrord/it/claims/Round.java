@@ -146,7 +146,7 @@ final class Round implements AutoCloseable {
         }
         if (Operator.elements(flow.operator().describe().path("topics")).stream()
                 .anyMatch(described -> Flow.replicates(described, topic))) {
-            flow.operator().run("stop", "--topics", topic, "--yes", "--timeout", "3m");
+            flow.operator().run("stop", "--topics", topic, "--yes", "--accept", Operator.TORN, "--timeout", "3m");
         }
         if (deleteMirrorTopic
                 && answer(destination.admin().listTopics().names()).contains(topic)) {

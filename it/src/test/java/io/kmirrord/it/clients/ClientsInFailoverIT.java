@@ -54,7 +54,8 @@ final class ClientsInFailoverIT {
         fleet.sites.cluster("west").node(1).kill();
         killedMs = System.currentTimeMillis();
         fleet.sites.repoint("east");
-        fleet.sites.run(ExitCode.OK, "--cluster east failover west --yes");
+        // The worst case for clients: nothing is rewound, so Kafka Streams needs its reset.
+        fleet.sites.run(ExitCode.OK, "--cluster east failover west --yes --accept TORN_TRANSACTIONS");
         fleet.resume(RESTARTED, client -> {
             if (client.role == Client.Role.STREAMS) {
                 reset(client);

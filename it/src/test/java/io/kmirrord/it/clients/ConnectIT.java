@@ -58,7 +58,7 @@ final class ConnectIT {
         connect.startConnectors();
         awaitProgress();
         tour = new Tour(sites);
-        tour.mirror("app-.*", "consistent.failover=true");
+        sites.mirror("app-.*");
     }
 
     @Test
@@ -148,7 +148,7 @@ final class ConnectIT {
         tour.loseEast();
         worker.close();
 
-        tour.failOverConsistently();
+        tour.failOver();
         resume("west");
     }
 

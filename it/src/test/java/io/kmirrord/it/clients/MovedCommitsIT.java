@@ -62,8 +62,10 @@ final class MovedCommitsIT {
         Transaction drilled = begin("west", "app-drilled");
         Transaction mirrored = begin("west", "app-mirrored");
         Transaction ofOtherMirror = begin("west", "payments");
-        sites.mirror("app-.*");
-        sites.run(ExitCode.OK, "--cluster east create other --source west --topics payments");
+        sites.mirror("app-.*", "consistent.failover=false");
+        sites.run(
+                ExitCode.OK,
+                "--cluster east create other --source west --topics payments --set consistent.failover=false");
         sites.run(ExitCode.OK, "--cluster east start other");
         List.of("app-drilled", "app-mirrored", "payments").forEach(this::awaitProducer);
         assertThat(repeat(drilled)).as("before the drill").isEqualTo(UNKNOWN);

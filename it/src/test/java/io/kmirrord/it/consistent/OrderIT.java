@@ -10,6 +10,7 @@ import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Sites;
+import io.kmirrord.statetopic.Consistency;
 import io.kmirrord.testkit.junit.Clusters;
 import java.time.Duration;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ final class OrderIT {
     @BeforeAll
     static void startClusters() {
         both = MirrorFixture.start(CLUSTERS, Sites.oneBroker(), Sites.oneBroker(), List.of(), Map.of());
-        // The request of `kafka-transactions.sh describe`, by which the manual creates the transaction log.
+        // This request creates the transaction log. AutomaticJournalIT covers a source without one.
         assertThatThrownBy(() -> both.sourceOffsets()
                         .admin()
                         .describeTransactions(List.of("any"))
@@ -53,7 +54,7 @@ final class OrderIT {
     void laterStagesAreRewoundToMatchALaggingStage(String description, int lagging) {
         try (SourceLinks links = SourceLinks.open(both.source(), Duration.ZERO)) {
             MirrorFixture mirror = start(links);
-            declareTheSuggestedOrder();
+            declareTheDerivedOrder();
             write(topics, "first");
             mirror.awaitMirrored(topics);
             Await.until(
@@ -99,14 +100,11 @@ final class OrderIT {
         return mirror;
     }
 
-    private void declareTheSuggestedOrder() {
-        String setting = "consistent.failover.order=" + topics.get(0) + ">.*>" + topics.get(2);
-        assertThat(List.of(
-                        mirrorctl("check", name),
-                        mirrorctl("plan", "failover", name),
-                        mirrorctl("plan", "failover", name, "--consistent")))
-                .allSatisfy(output -> assertThat(output).contains("--set '" + setting + "'"));
-        mirrorctl("config", name, "--set", setting);
+    private void declareTheDerivedOrder() {
+        String order = topics.get(0) + ">.*>" + topics.get(2);
+        assertThat(both.mirrors().read(view -> Consistency.of(view, name)).flatMap(Consistency::derivedOrder))
+                .contains(order);
+        mirrorctl("config", name, "--set", "consistent.failover.order=" + order);
     }
 
     private static void write(List<String> topics, String value) {

@@ -71,7 +71,8 @@ final class DisasterDuringDrillIT {
             sites.run(
                     ExitCode.OK,
                     "west create " + topic
-                            + " --source east --set replication.factor=3 --set topic.config.segment.ms=60000 --set groups.sync.interval.ms=1000");
+                            + " --source east --set replication.factor=3 --set topic.config.segment.ms=60000 --set groups.sync.interval.ms=1000"
+                            + " --set consistent.failover=false");
             sites.run(ExitCode.OK, "west start " + topic + " --topics " + topic);
         }
     }

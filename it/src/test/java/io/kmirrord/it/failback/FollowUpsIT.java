@@ -56,7 +56,9 @@ final class FollowUpsIT {
         TopicPartition table =
                 sites.create("t-table", Map.of("cleanup.policy", "compact", "max.compaction.lag.ms", "3600000"), 1, 2);
         write(sites.west(), table, 59, "key");
-        sites.run(ExitCode.OK, "east create west --source west --topics t-[a-z]+ --set replication.factor=1");
+        sites.run(
+                ExitCode.OK,
+                "east create west --source west --topics t-[a-z]+ --set replication.factor=1 --set consistent.failover=false");
         sites.run(ExitCode.OK, "east start west");
         try (Producer<String, String> producer =
                 Clients.transactional(sites.west().cluster().bootstrapServers(), "shop")) {

@@ -72,7 +72,9 @@ final class IsolationIT {
                                             TopicPartition::partition, partition -> List.of(1, 2, 3)))));
             write(sites.west(), topic, "common");
         }
-        sites.run(ExitCode.OK, "east create west --source west --topics wide --set replication.factor=1");
+        sites.run(
+                ExitCode.OK,
+                "east create west --source west --topics wide --set replication.factor=1 --set failover.offset.gap=0");
         sites.run(ExitCode.OK, "east start west");
         awaitEqual(1, 2, 3);
         sites.run(ExitCode.OK, "east failover west --yes");

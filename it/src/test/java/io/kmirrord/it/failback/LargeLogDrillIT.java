@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.it.fixture.Clients;
-import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
@@ -23,12 +22,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class LargeLogDrillIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final int LMO = 5;
+    private static final String PLAN = "west plan failover east";
+    private static final String READ_ONLY = "would stay read-only";
 
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    void noRunningReplicaScansItsSegmentAndTheLeadersReportTransactions() throws Exception {
+    void noRunningReplicaScansItsSegmentAndAFirstTransactionGetsARecoveryPoint() throws Exception {
         UnevenSites sites = UnevenSites.start(CLUSTERS);
         Records.create(sites.east().cluster(), "orders", 1, 1);
         for (int batch = 0; batch < LMO; batch++) {
@@ -54,7 +55,9 @@ final class LargeLogDrillIT {
                     .anyMatch(line -> line.contains("Loading producer state from snapshot"));
         }
 
-        requireCheck(west, "(?s)for a disaster: (?!.*\n  transactions)");
+        // The coordinator may still be moving away from the absent broker.
+        UnevenSites.eventually(
+                () -> assertThat(sites.run(ExitCode.OK, PLAN)).doesNotContain("recovery point", READ_ONLY));
         try (Producer<String, String> producer =
                 Clients.transactional(sites.east().cluster().bootstrapServers(), "app")) {
             producer.beginTransaction();
@@ -62,12 +65,8 @@ final class LargeLogDrillIT {
             producer.commitTransaction();
         }
         sites.awaitEqual(ORDERS, 1, 2);
-        requireCheck(west, "parts of transactions \\(orders\\)");
-    }
-
-    /** The coordinator may still be moving away from the absent broker. */
-    private static void requireCheck(KafkaCluster cluster, String pattern) {
-        UnevenSites.eventually(
-                () -> assertThat(Console.at(cluster, "check", "east").out()).containsPattern(pattern));
+        UnevenSites.eventually(() -> assertThat(sites.run(ExitCode.OK, PLAN))
+                .contains("recovery point: ")
+                .doesNotContain(READ_ONLY));
     }
 }

@@ -95,7 +95,8 @@ final class OffsetGapIT {
                 .get();
         sites.run(
                 ExitCode.OK,
-                "--cluster east create west --source west --topics g-.* --set on.long.pause=fail --set groups.exclude=workers --set failover.offset.gap="
+                "--cluster east create west --source west --topics g-.* --set on.long.pause=fail --set groups.exclude=workers"
+                        + " --set consistent.failover=false --set failover.offset.gap="
                         + GAP);
         sites.run(ExitCode.OK, "--cluster east start west");
         awaitEqualEnds();

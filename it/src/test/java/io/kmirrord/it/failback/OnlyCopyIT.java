@@ -91,7 +91,7 @@ final class OnlyCopyIT {
                 .toList();
         sites.run(
                 ExitCode.OK,
-                "east create west --source west --set replication.factor=1 --set max.cut.records=3 --topics "
+                "east create west --source west --set replication.factor=1 --set max.cut.records=3 --set failover.offset.gap=0 --topics "
                         + String.join(",", topics));
         sites.run(ExitCode.OK, "east start west");
         for (TopicPartition partition : partitions) {

@@ -98,7 +98,8 @@ final class SalvageReplayIT {
         run(
                 ExitCode.OK,
                 "--cluster east create west --source west --set topic.prefix=w- --topics w-"
-                        + String.join(",w-", topics) + " --check");
+                        + String.join(",w-", topics)
+                        + " --set consistent.failover=false --set failover.offset.gap=0 --check");
         run(ExitCode.OK, "--cluster east start west");
         topics.forEach(topic -> awaitEnd("w-" + topic, 2));
         UnevenSites.eventually(

@@ -163,8 +163,8 @@ final class EvidenceIT {
         await("list", "no response from the source since");
         assertThat(plan().at("/loss/certainty").asText()).isEqualTo("AT_LEAST");
         assertThat(out("plan failover " + MIRROR))
-                .contains("Lost in a failover now: at least 333 records", " as of ", NEW.topic(), "exactly-once");
+                .contains("Lost in a failover now: at least 333 records", " as of ", NEW.topic());
         assertThat(out("failover " + MIRROR + " --yes --topics " + ORDERS.topic()))
-                .contains("done", "Lost: unknown; no record was known to be missing as of");
+                .contains("done", "Lost: unknown; no record was known to be missing as of", "exactly-once");
     }
 }

@@ -86,8 +86,8 @@ final class GroupsAtTheMarkIT {
         Records.write(sites.cluster("west"), "rates", 1, LMO);
         west.commit("rates", first("rates"), LMO);
         west.commit("lagging", first("quiet"), LMO - 1);
-        onEast(
-                "create west --source west --topics quiet,wide,drilled,expired,promoted,killed,blocked,rates --set failover.offset.gap=0");
+        onEast("create west --source west --topics quiet,wide,drilled,expired,promoted,killed,blocked,rates"
+                + " --set failover.offset.gap=0 --set consistent.failover=false");
         onEast("start west");
         synced("west", "quiet", first("quiet"), LMO);
     }
@@ -174,9 +174,9 @@ final class GroupsAtTheMarkIT {
             Clients.send(open, "wide", 0, "aborted");
             west.commit("wide", first("wide"), new OffsetAndMetadata(LMO + 1, "note"));
             synced("west", "wide", first("wide"), LMO + 1);
-            assertThat(onEast("failover west --dry-run --offset-gap " + GAP))
-                    .containsIgnoringWhitespaces("can skip new records in rates.");
-            onEast("failover west --topics wide,rates --yes --offset-gap " + GAP);
+            assertThat(onEast("failover west --topics wide,rates --yes --offset-gap " + GAP))
+                    .containsIgnoringWhitespaces(
+                            "no offset gap in the state logs, which stop without the mark: rates-0");
             open.abortTransaction();
             assertThat(shares.start("workers", new TopicPartition("wide", 1))).isEqualTo(LMO + GAP + 1);
         }

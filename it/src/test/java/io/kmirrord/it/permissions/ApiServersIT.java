@@ -2,8 +2,10 @@
 package io.kmirrord.it.permissions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.kmirrord.it.fixture.AdminAnswers;
+import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Records;
@@ -26,6 +28,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +39,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -169,31 +173,33 @@ final class ApiServersIT {
                 .doesNotContain("grants User:shop");
     }
 
-    /** No transactional producer has run on the source, so there is no transaction log to record. */
     @Test
     @Order(4)
-    void aTeamLearnsWhyItsCheckAndItsConsistentFailoverFail() {
-        east.acls()
-                .put(new AclBinding(
-                        new ResourcePattern(ResourceType.TOPIC, "__mirror_journal.", PatternType.PREFIXED),
-                        new AccessControlEntry(
-                                "User:" + SecuredDestination.DAEMONS, "*", AclOperation.ALL, AclPermissionType.ALLOW)));
-        operator("config", "shop", "--set", "consistent.failover=true");
-
-        assertThat(two.ended(SHOP, one.send(SHOP, "POST mirrors/shop/check"))
+    void aTeamLearnsWhyItsCheckAndItsConsistentFailoverFail() throws Exception {
+        operator("create", "shop-typo", "--source", "west", "--topics", "orders-shop-typo");
+        assertThat(two.ended(SHOP, one.send(SHOP, "POST mirrors/shop-typo/check"))
                         .at("/result/results")
                         .toString())
-                .contains(SourceProbe.TOPIC.cause(), "kafka-transactions.sh")
+                .contains(SourceProbe.PATTERNS.cause(), "correct the name")
                 .doesNotContain("withheld");
-        assertThat(two.ended(
-                                SHOP,
-                                one.send(
-                                        SHOP,
-                                        "POST mirrors/shop/failover {'yes':true,'consistent':true,'accept':['SOURCE_RUNNING']}"))
-                        .toString())
-                .contains("KM2040", "BLOCKED", "orders-shop", RecoveryCause.NOT_RECORDED.text())
-                .doesNotContain("withheld");
-        operator("config", "shop", "--unset", "consistent.failover");
+        operator("delete", "shop-typo", "--yes");
+
+        String failover = "POST mirrors/shop/failover {'yes':true,'consistent':true,'accept':['SOURCE_RUNNING']}";
+        // The transaction is older than the journal, so there is no recovery point while it is open.
+        operator("config", "shop", "--set", "consistent.failover=false");
+        try (Producer<String, String> open = Clients.transactional(west.bootstrapServers(), "open", 900_000)) {
+            open.beginTransaction();
+            Clients.send(open, "orders-shop", 0, "aborted");
+            operator("config", "shop", "--set", "consistent.failover=true");
+            await().atMost(Duration.ofMinutes(2))
+                    .pollInterval(Duration.ofSeconds(3))
+                    .untilAsserted(() -> assertThat(
+                                    two.ended(SHOP, one.send(SHOP, failover)).toString())
+                            .contains("KM2040", "BLOCKED", "orders-shop", RecoveryCause.OPEN_TRANSACTION.text())
+                            .doesNotContain("withheld"));
+            open.abortTransaction();
+        }
+        operator("config", "shop", "--set", "consistent.failover=false");
     }
 
     /** Stores definitions of 260 kB, as 0.4.0 accepted them. */

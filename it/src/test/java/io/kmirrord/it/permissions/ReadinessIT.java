@@ -103,6 +103,10 @@ final class ReadinessIT {
         soon().untilAsserted(() ->
                 assertThat(run("mirrorctl --cluster east describe west")).contains("Not ready for a disaster"));
         soon().until(() -> openItems() == 7);
+        // The drill's topic is the input of transactions.
+        soon().untilAsserted(() -> assertThat(run("mirrorctl --cluster east plan failover west"))
+                .contains("recovery point: ")
+                .doesNotContain("would stay read-only"));
         follow(first);
         soon().untilAsserted(() -> requireInTheGuide(run("mirrorctl --cluster east check west --strict")));
         soon().untilAsserted(() ->
@@ -142,9 +146,6 @@ final class ReadinessIT {
                     .brokers()
                     .forEach(broker -> broker.reconfigure(options -> options.property(key, "false"))
                             .restart());
-        }
-        for (String setting : printed(report, "if you have any, and otherwise (\\S+)[.]")) {
-            run("mirrorctl --cluster east config west --set " + setting);
         }
         for (String command : printed(report, "(?m)^  (mirrorctl --cluster east config .*)")) {
             run(command);

@@ -44,7 +44,7 @@ final class RpoRunbookIT {
     static void start() {
         pair = LinkedSites.start(CLUSTERS, KafkaCluster.builder().version(Versions.of("4.1")), KafkaCluster.builder());
         List.of("payments", "clicks", "bills", "stock").forEach(topic -> Records.create(pair.west(), topic, 2, 1));
-        pair.mirror("west", "payments,clicks", "");
+        pair.mirror("west", "payments,clicks", " --set consistent.failover=false");
     }
 
     private static void rejected(String line, CliError error) {

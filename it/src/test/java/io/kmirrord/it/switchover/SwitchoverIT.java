@@ -56,7 +56,7 @@ final class SwitchoverIT {
                 KafkaCluster.builder().version(Versions.of("4.3")));
         List.of("t-orders", "t-other", "unmirrored")
                 .forEach(topic -> Records.create(sites.cluster("west"), topic, 2, 1));
-        sites.mirror("t-.*");
+        sites.mirror("t-.*", "consistent.failover=false");
     }
 
     /** Returns the name of the error of one write, or "accepted". */

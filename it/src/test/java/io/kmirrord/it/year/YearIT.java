@@ -86,7 +86,7 @@ final class YearIT {
         SteadyLoad.createTopics(west);
         load.startOn(west);
         run(
-                "east create west --source west --topics orders-.* --set verify.interval=2m"
+                "east create west --source west --topics orders-.* --set verify.interval=2m --set consistent.failover=false"
                         + " --set groups.sync.interval.ms=2000 --set configs.sync.interval.ms=5000 --set source.shrink.delay.ms=5000 --set retry.max.backoff.ms=5000");
         run("east start west");
         for (int month = 1; month <= EARLY_MONTHS + 1 || elapsed().compareTo(LENGTH) < 0; month++) {

@@ -33,7 +33,7 @@ record GrownMirror(ClusterPair pair, Side source, Side destination, String name,
     void start() {
         change(
                 "create",
-                "--source " + source.name() + " --set replication.factor="
+                "--source " + source.name() + " --set failover.offset.gap=0 --set replication.factor="
                         + destination.cluster().brokers().size());
         change("start", "--topics " + name);
         awaitReplicated();
@@ -171,7 +171,7 @@ record GrownMirror(ClusterPair pair, Side source, Side destination, String name,
 
     /** Leaves nothing that a later measurement would count. */
     void remove() {
-        change("failover", "--yes");
+        change("failover", "--yes --accept TORN_TRANSACTIONS");
         change("delete", "--yes");
         for (Side side : List.of(source, destination)) {
             Topics.result(side.admin().deleteTopics(List.of(name)).all());

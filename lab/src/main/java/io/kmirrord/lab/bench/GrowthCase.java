@@ -92,6 +92,8 @@ enum GrowthCase {
 
         @Override
         List<Figure> measure(GrownMirror mirror, int size) {
+            // No coordinator knows the prepared transactions, and RECOVERY_POINTS measures the journal.
+            mirror.change("config", "--set consistent.failover=false");
             return moves(mirror);
         }
     },
@@ -189,8 +191,8 @@ enum GrowthCase {
             mirror.startDaemon();
             requireProducers(mirror, size);
             Runnable check = () -> Topics.await(
-                    "`check` finds no transactions",
-                    () -> mirror.output("check").matches("(?s).*for a disaster: (?!.*\n  transactions).*"));
+                    "`check` reports the readiness",
+                    () -> mirror.output("check").contains("for a disaster: "));
             // The first run loads classes.
             check.run();
             Cost cost = mirror.cost(check);
