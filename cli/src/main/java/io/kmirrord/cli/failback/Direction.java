@@ -177,7 +177,7 @@ public final class Direction {
         if (applies.test(forth) && applies.test(back)) {
             throw CliError.NO_FAILBACK.withRemedy(
                     "select the topics of one direction with --topics. For a topic that is listed twice, follow"
-                            + " \"Without the failback command\" in docs/reference/failback-details.md",
+                            + " \"Without the failback command\" in docs/runbooks/failback.md",
                     mirror,
                     forth.tookOver() + ", but " + back.tookOver());
         }

@@ -131,7 +131,7 @@ public final class DaemonSetting {
     static final Setting<Boolean> CLOSE_AFTER_FAILOVER = TABLE.flag(
             "close.after.failover",
             true,
-            "Whether this cluster [rejects writes](../runbooks/source-rejects-writes.md#after-a-failover) to topics that a cluster in `sources.dir`"
+            "Whether this cluster [rejects writes](runbooks/source-rejects-writes.md#after-a-failover) to topics that a cluster in `sources.dir`"
                     + " has taken over with a failover. Set it to false on every host if that cluster's operators must not be able to close this one");
 
     static final Setting<Long> DISCOVERY_INTERVAL = TABLE.number(
@@ -164,7 +164,7 @@ public final class DaemonSetting {
             86_400_000,
             1_000,
             31_536_000_000L,
-            "Time for which a record of the state topic must be obsolete before it is removed; see [cleanup.md](reference/cleanup.md)");
+            "Time for which a record of the state topic must be obsolete before it is removed; see [Cleanup](daemon.md#cleanup)");
     static final Setting<Integer> HISTORY_MAX = TABLE.integer(
             "history.max.operations",
             1_000,

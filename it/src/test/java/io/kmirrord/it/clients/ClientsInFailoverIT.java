@@ -63,7 +63,7 @@ final class ClientsInFailoverIT {
         });
     }
 
-    /** Follows docs/applications/streams.md. */
+    /** Follows the reset in docs/applications/applications.md. */
     private static void reset(Client client) throws Exception {
         ToolRun run = ToolRun.main(
                 KafkaClassPath.tools(Versions.DEFAULT),
