@@ -22,6 +22,7 @@ final class GuidesIT {
     private static final String TOPIC = "orders";
     private static final String REFUNDS = "refunds";
     private static final String MIRRORCTL = "mirrorctl --bootstrap-server kafka-1.east:9092 ";
+    private static final String LIST = "mirrorctl --cluster east list";
     private static final String DENY_WRITES = "kafka-acls.sh --bootstrap-server kafka-1.west:9092 --add"
             + " --deny-principal 'User:*' --operation Write --topic orders";
     private static final TopicPartition FIRST = new TopicPartition(TOPIC, 0);
@@ -64,7 +65,10 @@ final class GuidesIT {
                 west.host().ok("systemctl start kafka");
                 west.awaitServing();
             };
-            operator.follow("runbooks/failover.md", Map.of("mirrorctl list", outage, DENY_WRITES, recovery));
+            nameClustersAsSetupDoes(east);
+            // In a shell of its own, so that the failback runbook uses the file of clusters that it writes.
+            Guide onCall = new Guide(east.host(), false);
+            onCall.follow("runbooks/failover.md", Map.of(LIST, outage, DENY_WRITES, recovery));
             west.awaitPrinted(west.tool("acls") + "--list", "operation=WRITE, permissionType=DENY");
 
             east.write(FIRST, 50, "after the failover");
@@ -80,6 +84,13 @@ final class GuidesIT {
             east.write(FIRST, 1, "after the switch");
             west.awaitSame(east, TOPIC);
         }
+    }
+
+    private static void nameClustersAsSetupDoes(KafkaHost at) throws Exception {
+        Host host = at.host();
+        host.ok("mkdir -p site");
+        host.ok("echo east.bootstrap.servers=kafka-1.east:9092 > site/clusters.properties");
+        host.ok("echo west.bootstrap.servers=kafka-1.west:9092 >> site/clusters.properties");
     }
 
     /** Drills two topics together: the first resumes, and the second fails, because the drill has deleted its mirrored record. */
