@@ -21,6 +21,8 @@ spec:
       - resource: {type: topic, name: orders, patternType: prefix}
         operations: [Read, Alter, AlterConfigs]
       - resource: {type: group, name: "*"}
-        operations: [Read, AlterConfigs]
+        operations: [Read, Delete, AlterConfigs]
+      - resource: {type: topic, name: __mirror_journal., patternType: prefix}
+        operations: [Create, Read, Write, Delete]
       - resource: {type: cluster}
         operations: [Alter, DescribeConfigs]
