@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = ReopenRun.VERB,
         description = {
-            "Makes a source writable again that has closed itself after a failover.",
+            "Reopens a source that closed itself after a failover.",
             "Run it on the former source, with that cluster's topic names; the other cluster is not needed. Both clusters then accept writes, so use it only if the applications stay on this cluster.",
             "Prompts for confirmation; a script must pass --yes."
         })

@@ -276,7 +276,7 @@ final class TeamReasonsTest extends ApiFixture {
         ErrorReport failure =
                 ErrorReport.of(CliError.NO_PREVIEW.with("west", QUOTE).selecting(List.of("orders")));
         assertThat(new Disclosure(Visibility.NONE, "west", true).apply(failure).toString())
-                .contains("`mirrorctl failover MIRROR --topics TOPICS OPTIONS`");
+                .contains("`mirrorctl failover MIRROR --topics TOPICS OPTIONS --accept TORN_TRANSACTIONS`");
     }
 
     @Test

@@ -1,28 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka.ops;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.apache.kafka.common.compress.Compression;
-import io.kmirrord.bridge.kafka.TestedLine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.bridge.kafka.ProducerStates;
 import io.kmirrord.bridge.kafka.RealLog;
+import io.kmirrord.bridge.kafka.TestedLine;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.server.common.RequestLocal;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
 import org.apache.kafka.storage.internals.log.VerificationGuard;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The control batches of a stop, on the broker's own log. */
 final class StopControlBatchesTest {
@@ -70,7 +70,8 @@ final class StopControlBatchesTest {
     }
 
     private static ByteBuffer record(long timestampMs) {
-        return MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(timestampMs, new byte[1])).buffer();
+        return MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(timestampMs, new byte[1]))
+                .buffer();
     }
 
     /** Returns the log start offset after retention has run on a record, a stop of two hours ago, and another record. */
@@ -88,18 +89,24 @@ final class StopControlBatchesTest {
     @Test
     void recordsWithoutTimestampsOutliveAnOldStop() throws IOException {
         long stopMs = System.currentTimeMillis() - 2 * HOUR;
-        assertThat(startAfterRetention("mark", -1, ControlBatch.mark(stopMs, false))).isZero();
-        assertThat(startAfterRetention("abort", -1, ControlBatch.abort(stopMs, 80, (short) 4, 0))).isZero();
-        assertThat(startAfterRetention("commit", -1, ControlBatch.commit(stopMs, 80, (short) 4, 0))).isZero();
-        assertThat(startAfterRetention("stamped", -1, ControlBatch.mark(stopMs, true))).isEqualTo(3);
+        assertThat(startAfterRetention("mark", -1, ControlBatch.mark(stopMs, false)))
+                .isZero();
+        assertThat(startAfterRetention("abort", -1, ControlBatch.abort(stopMs, 80, (short) 4, 0)))
+                .isZero();
+        assertThat(startAfterRetention("commit", -1, ControlBatch.commit(stopMs, 80, (short) 4, 0)))
+                .isZero();
+        assertThat(startAfterRetention("stamped", -1, ControlBatch.mark(stopMs, true)))
+                .isEqualTo(3);
     }
 
     @Test
     void aStopDoesNotRetainExpiredRecords() throws IOException {
         long recordMs = System.currentTimeMillis() - 2 * HOUR;
-        assertThat(startAfterRetention("mark", recordMs, ControlBatch.mark(TOMORROW, false))).isEqualTo(3);
+        assertThat(startAfterRetention("mark", recordMs, ControlBatch.mark(TOMORROW, false)))
+                .isEqualTo(3);
         assertThat(startAfterRetention("abort", recordMs, abort())).isEqualTo(3);
-        assertThat(startAfterRetention("stamped", recordMs, ControlBatch.mark(TOMORROW, true))).isZero();
+        assertThat(startAfterRetention("stamped", recordMs, ControlBatch.mark(TOMORROW, true)))
+                .isZero();
     }
 
     /** The log has no other file than a rebuilt replica's. */
@@ -112,7 +119,12 @@ final class StopControlBatchesTest {
             append(real, ControlBatch.mark(2_000, withMaxTimestamp));
 
             assertThat(TestedLine.create().log().markTimestamp(real.log, 3)).isEqualTo(2_000);
-            assertThat(real.log.producerStateManager().lastEntry(80).orElseThrow().lastTimestamp()).isEqualTo(1_000);
+            assertThat(real.log
+                            .producerStateManager()
+                            .lastEntry(80)
+                            .orElseThrow()
+                            .lastTimestamp())
+                    .isEqualTo(1_000);
         }
     }
 }
