@@ -23,8 +23,10 @@ import java.util.stream.Collectors;
  * @param lastRoundMs wall clock time of the journal's last round
  * @param limitsMs the RPO limit of each topic that has one
  * @param linked the sets that transactions form among all topics of the mirror; none if a part of a set may fail over
+ * @param takenOver the topics that a failover or a drill has stopped
  */
-record SetRules(Scope scope, long lastRoundMs, Map<String, Long> limitsMs, List<List<String>> linked) {
+record SetRules(
+        Scope scope, long lastRoundMs, Map<String, Long> limitsMs, List<List<String>> linked, Set<String> takenOver) {
     /** Returns the sets with their final status. */
     List<TopicSet> judge(List<TopicSet> sets) {
         Set<String> surveyed =
@@ -51,11 +53,12 @@ record SetRules(Scope scope, long lastRoundMs, Map<String, Long> limitsMs, List<
                 .toList();
     }
 
-    /** A topic that was stopped long before is like one that was never mirrored. */
+    /** A topic that the operator took out of the mirror long before is like one that was never mirrored. */
     private boolean hasTransactionsToLose(String name) {
         DesiredTopic topic = scope.topics().get(name);
         return topic != null
                 && (topic.state() != Desired.STOPPED
+                        || takenOver.contains(name)
                         || topic.atMs() >= lastRoundMs - scope.settings().consistentWindowMs());
     }
 

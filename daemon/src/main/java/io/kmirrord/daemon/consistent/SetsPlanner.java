@@ -8,6 +8,8 @@ import io.kmirrord.daemon.consistent.plan.NoRecoveryPoint;
 import io.kmirrord.daemon.consistent.plan.Verdict;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.stage.MirroredTopic;
+import io.kmirrord.statemachine.stage.MirroredTopics;
 import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
 import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoverySets.Status;
@@ -122,8 +124,13 @@ record SetsPlanner(
                         .map(Links.TopicSet::topics)
                         .toList()
                 : List.of();
+        Set<String> takenOver = calls.state().readOwn(view -> MirroredTopics.of(view, calls.mirror())).stream()
+                .filter(topic ->
+                        topic.ending() == MirroredTopic.Ending.FAILOVER || topic.ending() == MirroredTopic.Ending.DRILL)
+                .map(topic -> topic.desired().topic())
+                .collect(Collectors.toSet());
         return new SetRules(
-                scope, survey.newest().map(outline -> outline.last().lastMs()).orElse(0L), limitsMs, linked);
+                scope, survey.newest().map(outline -> outline.last().lastMs()).orElse(0L), limitsMs, linked, takenOver);
     }
 
     /** Returns the ranges of the sets that need a confirmation. */

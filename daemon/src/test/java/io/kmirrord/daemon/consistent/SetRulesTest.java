@@ -18,8 +18,10 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoverySets.Status;
 import io.kmirrord.statemachine.view.RecoverySets.TopicSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,7 @@ final class SetRulesTest {
 
     private final FakeStateTopic topic = new FakeStateTopic();
     private final States states = new States(topic);
+    private final Set<String> takenOver = new HashSet<>();
 
     SetRulesTest() {
         states.configure(
@@ -47,7 +50,7 @@ final class SetRulesTest {
 
     private TopicSet judge(long ageMs, long truncated, Map<String, Long> limitsMs, List<List<String>> linked) {
         Scope scope = topic.ask(view -> Scope.read(view, "m")).orElseThrow();
-        return new SetRules(scope, LAST_ROUND_MS, limitsMs, linked)
+        return new SetRules(scope, LAST_ROUND_MS, limitsMs, linked, takenOver)
                 .judge(List.of(
                         new TopicSet(Status.READY, List.of("a"), List.of(), LAST_ROUND_MS - ageMs, truncated, "")))
                 .getFirst();
@@ -77,6 +80,10 @@ final class SetRulesTest {
         assertThat(judge(0, 0, Map.of(), linked).status())
                 .as("b has not been mirrored for two windows")
                 .isEqualTo(Status.READY);
+        takenOver.add("b");
+        assertThat(judge(0, 0, Map.of(), linked).status())
+                .as("b has been in a drill since then")
+                .isEqualTo(Status.BLOCKED);
     }
 
     private void stop(String name, int revision, long atMs) {

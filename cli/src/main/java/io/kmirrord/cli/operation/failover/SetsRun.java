@@ -216,9 +216,9 @@ record SetsRun(Invocation call, Destination destination, DesiredStatePlan plan, 
                 .forEachSet(
                         view,
                         sets(),
-                        plan.verb() == DesiredStateVerb.STOP
-                                ? ScopedFailover.Sets.EACH
-                                : ScopedFailover.Sets.EACH_WHOLE,
+                        plan.verb() == DesiredStateVerb.FAILOVER
+                                ? ScopedFailover.Sets.EACH_WHOLE
+                                : ScopedFailover.Sets.EACH,
                         preview,
                         expiresMs);
     }
