@@ -181,7 +181,7 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, NodeSet
     private Optional<SetupReport.Step> update(ClusterFacts cluster, Rerun rerun) {
         List<String> changed = new ArrayList<>(rerun.changed(layout.out().resolve(cluster.name())));
         changed.addAll(rerun.changed(layout.secrets().resolve(cluster.name())));
-        changed.removeAll(List.of(GrantsScript.FILE, BrokerChanges.FILE));
+        changed.removeAll(List.of(GrantsScript.FILE, GrantsScript.REVOKE_FILE, BrokerChanges.FILE));
         if (changed.contains(NodeSettings.BRIDGE_FILE)
                 || !brokers(cluster).pending().isEmpty()) {
             return Optional.of(installation(cluster));

@@ -14,18 +14,24 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the script that creates a cluster's users and ACLs with Kafka's tools. Pure. */
+/** Writes the script that creates a cluster's users and ACLs with Kafka's tools, and the one that removes them. Pure. */
 record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
     static final String FILE = "grants.sh";
+    static final String REVOKE_FILE = "revoke.sh";
 
     /** Keeps a command line far below the limit of the operating system. */
     private static final int MOST_RESOURCES = 200;
 
+    private static final String SET_LATER =
+            "The key was not set when this script was written. Run mirrorctl setup again.";
+    private static final String LOOK_UP =
+            "Kafka hides the value, so look it up in server.properties, and repeat this command with one more option:";
+
     @SuppressWarnings("InlineFormatString") // The template is too long to read inside its method.
     private static final String START = """
             #!/bin/sh
-            # Creates kmirrord's users and ACLs on %1$s. It removes nothing, and can be repeated. Kafka's tools must be on the PATH.
-            # Usage: grants.sh ADMIN_CLIENT_FILE [--allow-everyone=true|--allow-everyone=false]
+            # %3$s, and can be repeated. Kafka's tools must be on the PATH.
+            # Usage: %4$s ADMIN_CLIENT_FILE [--allow-everyone=true|--allow-everyone=false]
             # shellcheck disable=SC2016 # Names are quoted so that they stay text.
             set -eu
 
@@ -58,10 +64,11 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
             }
             """;
 
+    @SuppressWarnings("InlineFormatString") // The template is too long to read inside its method.
     private static final String GUARD = """
 
             acl() {
-                tool kafka-acls --add "$@" >/dev/null
+                tool kafka-acls %s "$@" >/dev/null
             }
 
             # Kafka shows that allow.everyone.if.no.acl.found is set, but hides its value.
@@ -93,6 +100,49 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
             %sfi
             """;
 
+    @SuppressWarnings("InlineFormatString") // The template is too long to read inside its method.
+    private static final String UNUSED = """
+
+            topics=$(tool kafka-topics --list)
+            if printf '%%s\\n' "$topics" | grep -qxF -e %1$s; then
+                stop "Nothing was changed: %2$s still has its state topic, so a mirror or a failback may need the grants." \\
+                    "Follow docs/runbooks/uninstall.md first."
+            fi
+            """;
+
+    @SuppressWarnings("InlineFormatString") // The template is too long to read inside its method.
+    private static final String OTHERS = """
+                acls=$(tool kafka-acls --list)
+                others=$(printf '%%s\\n' "$acls" | grep -vF%s | awk '/^Current ACLs/ { resource = $0 } /[(]principal=/ { print resource }')
+                closed() {
+                    case $others in
+                    *"$1"*) ;;
+                    *) stop "Nothing was changed: $1 no longer has another principal's ACL, so it could become open. Run mirrorctl setup again." ;;
+                    esac
+                }
+            """;
+
+    private static final String DELETE_USERS = """
+
+            users=$(tool kafka-configs --describe --entity-type users)
+            user() {
+                case $users in
+                *"SCRAM credential configs for user-principal '$1' are "*)
+                    tool kafka-configs --alter --entity-type users --entity-name "$1" --delete-config "$2" >/dev/null
+                    ;;
+                esac
+            }
+            """;
+
+    @SuppressWarnings("InlineFormatString") // The template is too long to read inside its method.
+    private static final String REMAINING = """
+
+            remaining=$(tool kafka-acls --list%s)
+            case $remaining in
+            *'(principal='*) printf '%%s\\n' "These ACLs of the same principals remain. Remove those that nothing else needs:" "$remaining" ;;
+            esac
+            """;
+
     /** Returns nothing if the cluster needs neither users nor ACLs. */
     Optional<String> text() {
         List<Account> created =
@@ -101,8 +151,10 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
         if (created.isEmpty() && grants.isEmpty()) {
             return Optional.empty();
         }
-        StringBuilder text = new StringBuilder(START.formatted(cluster.name(), Commands.word(cluster.addresses())));
-        text.append(created.isEmpty() ? "" : USERS).append(grants.isEmpty() ? "" : GUARD + guard(grants));
+        StringBuilder text =
+                start(FILE, "Creates kmirrord's users and ACLs on " + cluster.name() + ". It removes nothing");
+        text.append(created.isEmpty() ? "" : USERS)
+                .append(grants.isEmpty() ? "" : GUARD.formatted("--add") + guard(grants));
         if (!created.isEmpty()) {
             text.append('\n')
                     .append(layout.secretsVariable())
@@ -115,7 +167,7 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
         } else {
             text.append(
                             "\nif [ \"$open\" = true ]; then\n    # Only resources that already have an ACL, and kmirrord's own.\n    :\n")
-                    .append(commands(safe(grants), "    "))
+                    .append(commands(safe(grants, OpenResources.of(cluster)), "    "))
                     .append("else")
                     .append(commands(grants, "    "))
                     .append("fi\n");
@@ -123,30 +175,89 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
         return Optional.of(text + "\necho '" + cluster.name() + ": users and ACLs are in place'\n");
     }
 
+    private StringBuilder start(String file, String purpose) {
+        return new StringBuilder(START.formatted(cluster.name(), Commands.word(cluster.addresses()), purpose, file));
+    }
+
+    /** Returns the script that undoes that of {@link #text}, if there is one. */
+    Optional<String> revocation() {
+        List<Account> created =
+                site.accounts(cluster).stream().filter(Account::created).toList();
+        Map<String, List<Grant>> grants = site.grants(cluster);
+        if (created.isEmpty() && grants.isEmpty()) {
+            return Optional.empty();
+        }
+        StringBuilder text = start(REVOKE_FILE, "Removes the users and ACLs of " + FILE + " from " + cluster.name());
+        if (site.installed().contains(cluster)) {
+            text.append(UNUSED.formatted(Commands.word(cluster.stateTopic()), cluster.name()));
+        }
+        if (!grants.isEmpty()) {
+            text.append(GUARD.formatted("--remove --force")).append(removals(grants));
+        }
+        if (!created.isEmpty()) {
+            text.append(DELETE_USERS);
+            created.forEach(account -> text.append("user " + Commands.word(account.user()) + " "
+                    + cluster.security().mechanism() + "\n"));
+        }
+        if (!grants.isEmpty()) {
+            text.append(REMAINING.formatted(options("--principal", grants.keySet().stream())));
+        }
+        return Optional.of(text + "\necho '" + cluster.name() + ": the grants are revoked'\n");
+    }
+
+    /** Where everyone is allowed, a resource that loses its last ACL becomes open, so those ACLs stay. */
+    private String removals(Map<String, List<Grant>> grants) {
+        String why = "Nothing was changed: " + cluster.name() + " sets " + ClusterFacts.ALLOW_EVERYONE
+                + ". If it is true, a resource without its last ACL is open to all principals.";
+        if (!cluster.mayAllowEveryone()) {
+            return stop("!= false", List.of(why, SET_LATER)) + commands(grants, "");
+        }
+        OpenResources resources = OpenResources.without(cluster, grants.keySet());
+        Map<String, List<Grant>> safe = safe(grants, resources);
+        return stop(
+                        "= unknown",
+                        List.of(
+                                why,
+                                LOOK_UP,
+                                "  --allow-everyone=true   keeps the ACLs without which a resource would be open.",
+                                "  --allow-everyone=false  removes all."))
+                + "\nif [ \"$open\" = true ]; then\n"
+                + OTHERS.formatted(
+                        options("-e", grants.keySet().stream().map(name -> "(principal=" + name + ", host=")))
+                + witnesses(safe, resources)
+                + commands(safe, "    ") + "else" + commands(grants, "    ") + "fi\n";
+    }
+
+    private static String options(String option, Stream<String> values) {
+        return values.map(value -> " " + option + " " + Commands.word(value)).collect(Collectors.joining());
+    }
+
     /** Returns the lines that stop the script before it changes anything. */
     private String guard(Map<String, List<Grant>> grants) {
         String why = "Nothing was changed: " + cluster.name() + " sets " + ClusterFacts.ALLOW_EVERYONE
                 + ". If it is true, the first ACL on a resource locks out all other principals.";
         if (!cluster.mayAllowEveryone()) {
-            return stop(
-                    "!= false",
-                    List.of(why, "The key was not set when this script was written. Run mirrorctl setup again."));
+            return stop("!= false", List.of(why, SET_LATER));
         }
         OpenResources resources = OpenResources.of(cluster);
         List<String> lines = new ArrayList<>(List.of(why, "These resources have no ACL, or only some of them do:"));
         open(grants).forEach(resource -> lines.add("  " + Printable.line(resource.text())));
-        lines.add(
-                "Kafka hides the value, so look it up in server.properties, and repeat this command with one more option:");
+        lines.add(LOOK_UP);
         lines.add("  --allow-everyone=true   leaves those resources open to all principals, including kmirrord's.");
         lines.add("  --allow-everyone=false  adds all ACLs.");
-        List<String> witnesses = resourcesOf(safe(grants))
+        String witnesses = witnesses(safe(grants, resources), resources);
+        return (open(grants).isEmpty() ? "" : stop("= unknown", lines))
+                + (witnesses.isEmpty() ? "" : WITNESS.formatted(witnesses));
+    }
+
+    /** Returns the checks that the resources are still closed when the script runs. */
+    private static String witnesses(Map<String, List<Grant>> safe, OpenResources resources) {
+        return resourcesOf(safe)
                 .filter(resource -> !resources.own().contains(resource))
                 .flatMap(resource -> resources.closedBy(resource).stream())
                 .distinct()
                 .map(text -> "    closed " + Commands.word(text) + "\n")
-                .toList();
-        return (open(grants).isEmpty() ? "" : stop("= unknown", lines))
-                + (witnesses.isEmpty() ? "" : WITNESS.formatted(String.join("", witnesses)));
+                .collect(Collectors.joining());
     }
 
     private static String stop(String condition, List<String> lines) {
@@ -158,8 +269,7 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
         return resourcesOf(grants).filter(OpenResources.of(cluster)::isOpen).toList();
     }
 
-    private Map<String, List<Grant>> safe(Map<String, List<Grant>> grants) {
-        OpenResources resources = OpenResources.of(cluster);
+    private static Map<String, List<Grant>> safe(Map<String, List<Grant>> grants, OpenResources resources) {
         Map<String, List<Grant>> safe = new LinkedHashMap<>(grants);
         safe.replaceAll((principal, all) -> resources.safe(all));
         return safe;

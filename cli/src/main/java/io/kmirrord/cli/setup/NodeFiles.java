@@ -37,6 +37,14 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout, Passwords passw
                 printf '%%s\\n' "$@" >&2
                 exit 3
             }
+
+            # A JVM does not start with an agent that it cannot read.
+            readable() {
+                for file in "$bridge" "$settings"; do
+                    runuser -u "$broker" -- test -r "$file" ||
+                        stop "The user $broker cannot read $file. Correct its mode and those of its directories, then retry."
+                done
+            }
             """;
 
     private static final String PACKAGES = """
@@ -49,11 +57,56 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout, Passwords passw
 
             [ -f "$bridge" ] || stop "Install the package kmirrord-bridge first, and on a broker also kmirrord."
             systemctl cat "$unit" >/dev/null || stop "Pass the name of the unit of the Kafka node as the second argument."
-            case $(systemctl show --property Environment "$unit") in
-            *storage-bridge.jar*) loaded=true ;;
-            *JDK_JAVA_OPTIONS=*) stop "The unit $unit sets JDK_JAVA_OPTIONS. Add -javaagent:$bridge=$settings to that value, then retry." ;;
+            systemctl daemon-reload
+
+            show() {
+                systemctl show --property "$1" --value "$unit"
+            }
+
+            # Prints the node's variables. As in systemd, a file overrides Environment=, and a later file an earlier one.
+            variables() {
+                {
+                    show Environment | grep -oE '"([^"\\\\]|\\\\.)*"|[^ ]+' | sed 's/^"//'
+                    show EnvironmentFiles | sed 's/ (ignore_errors=[a-z]*)$//' | while read -r pattern; do
+                        IFS=
+                        for file in $pattern; do
+                            [ ! -f "$file" ] || { cat "$file" && echo; }
+                        done
+                        unset IFS
+                    done
+                    show UnsetEnvironment | tr ' ' '\\n' | sed -n 's/^[A-Za-z0-9_]\\{1,\\}$/unset &/p'
+                } | awk '
+                    /^[ \\t]*([#;]|export )/ { next }
+                    /^unset / { delete value[$2]; next }
+                    match($0, /^[ \\t]*[A-Za-z_][A-Za-z0-9_]*[ \\t]*=/) {
+                        name = substr($0, 1, RLENGTH - 1)
+                        gsub(/[ \\t]/, "", name)
+                        value[name] = substr($0, RLENGTH + 1)
+                        next
+                    }
+                    { value[name] = value[name] " " $0 }
+                    END { for (name in value) print name "=" value[name] }'
+            }
+
+            agent=-javaagent:$bridge=$settings
+            case $(variables && show ExecStart) in
+            *"$agent"*) loaded=true ;;
+            *-javaagent:*storage-bridge.jar*) stop "The unit $unit loads another bridge or other settings. Change that option to $agent, then retry." ;;
+            *JDK_JAVA_OPTIONS=*) stop "The unit $unit or its EnvironmentFile= sets JDK_JAVA_OPTIONS. Add $agent to that value, then retry." ;;
             *) loaded=false ;;
             esac
+
+            if [ "$(show DynamicUser)" = yes ] || [ -n "$(show RootDirectory)$(show RootImage)" ] ||
+                show ExecStart | grep -qE 'path=([^ ]*/)?(docker|podman|runuser|su|sudo) '; then
+                stop "The unit $unit runs Kafka in a container or without a fixed User=. Follow docs/start/install.md on this node."
+            fi
+            user=$(show User)
+            broker=$(id -un "${user:-root}") || stop "The unit $unit has User=$user, which does not exist. Create that user, then retry."
+            sockets=$(dirname "$(sed -n 's/^socket\\.path *= *//p' "$here/bridge.properties" | tail -n 1)")
+            if [ "$(show ProtectSystem)" = strict ] && ! show ReadWritePaths | tr ' ' '\\n' | sed 's/^-//; s,/$,,' | grep -qxF -e "$sockets" -e /run; then
+                stop "The unit $unit has ProtectSystem=strict, so the bridge cannot create its socket." \\
+                    "Add ReadWritePaths=-$sockets with systemctl edit $unit, then retry."
+            fi
             """;
 
     private static final String ARCHIVES = """
@@ -78,10 +131,29 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout, Passwords passw
 
     private static final String PREPARE_PACKAGES = """
             "${JAVA_HOME:+$JAVA_HOME/bin/}java" -jar "$bridge" check "$libs" "$here/bridge.properties"
+
+            # The package gives the socket's directory to the user kafka, at every boot.
+            owner=/etc/tmpfiles.d/kmirrord-bridge.conf
+            if [ "$sockets" = /run/kmirrord-bridge ] && { [ ! -d "$sockets" ] || { [ "$broker" != kafka ] && [ "$broker" != root ]; }; }; then
+                if [ "$broker" != kafka ] && [ ! -e "$owner" ]; then
+                    [ ! -e "$sockets/bridge.sock" ] || [ "$(stat -c %U "$sockets")" = "$broker" ] ||
+                        stop "Another user's node has its socket in $sockets. Give this node its own socket.path, as docs/start/install.md describes."
+                    echo "d $sockets 2750 $broker kmirrord -" | install -D -m 0644 /dev/stdin "$owner"
+                fi
+                systemd-tmpfiles --create kmirrord-bridge.conf
+            fi
+            runuser -u "$broker" -- test -w "$sockets" ||
+                stop "The user $broker of $unit cannot create the bridge's socket in $sockets. Put this line into $owner:" \\
+                    "d $sockets 2750 $broker kmirrord -" "Then run systemd-tmpfiles --create kmirrord-bridge.conf, and retry."
+
             install -C -m 0644 --backup=numbered "$here/bridge.properties" "$settings"
+            readable
             if [ "$loaded" = false ]; then
                 install -D -m 0644 -t "$dropins" /usr/share/doc/kmirrord-bridge/kafka.service.d/kmirrord-bridge.conf
                 systemctl daemon-reload
+                variables | grep -qF -e "$agent" ||
+                    stop "The unit $unit would start without the bridge, because it discards JDK_JAVA_OPTIONS of $dropins/kmirrord-bridge.conf." \\
+                        "Find the Environment= or UnsetEnvironment= with systemctl cat $unit, remove it, and retry."
             fi
             """;
 
@@ -90,6 +162,7 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout, Passwords passw
             "${JAVA_HOME:+$JAVA_HOME/bin/}java" -jar "$bridge" check "$libs" "$here/bridge.properties"
             install -d -o "$broker" -g kmirrord -m 2750 /run/kmirrord-bridge
             install -C -m 0644 --backup=numbered "$here/bridge.properties" "$settings"
+            readable
             echo "Recreate /run/kmirrord-bridge after each boot, and add this variable to the node's environment:"
             echo "JDK_JAVA_OPTIONS=-javaagent:$bridge=$settings"
             [ ! -x "$daemon" ] || install -d -o kmirrord -g kmirrord -m 0700 /opt/kmirrord/data
@@ -228,7 +301,10 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout, Passwords passw
                 + "    { cat \"$here/main.properties\""
                 + (password ? " && echo && cat " + from + CREDENTIALS + "\"" : "") + "; } >\"$merged\"\n"
                 + "    install -C -m 0640 -g kmirrord --backup=numbered \"$merged\" \"$etc/main.properties\"\n"
-                + "    rm \"$merged\"\nfi\necho '" + cluster.name() + ": this node is ready for its restart'\n";
+                + "    rm \"$merged\"\nfi\necho '" + cluster.name()
+                + (archives
+                        ? ": the files are installed; restart this node once it has that variable'\n"
+                        : ": this node is ready for its restart'\n");
     }
 
     private static String copy(String file, String dir) {

@@ -27,8 +27,18 @@ import org.apache.kafka.common.resource.ResourcePattern;
  */
 record OpenResources(Map<Resource, String> closed, List<Resource> own) {
     static OpenResources of(ClusterFacts cluster) {
+        return of(cluster, Set.of(), cluster.hasStateTopic());
+    }
+
+    /** Returns the resources as they are once kmirrord is uninstalled, and its principals have no ACLs. */
+    static OpenResources without(ClusterFacts cluster, Set<String> principals) {
+        return of(cluster, principals, false);
+    }
+
+    private static OpenResources of(ClusterFacts cluster, Set<String> ignored, boolean inUse) {
         Map<Resource, String> closed = new LinkedHashMap<>();
         cluster.acls().orElse(Set.of()).stream()
+                .filter(acl -> !ignored.contains(acl.entry().principal()))
                 .map(AclBinding::pattern)
                 .sorted(Comparator.comparing(ResourcePattern::toString))
                 .forEach(pattern -> resource(pattern).ifPresent(resource -> closed.put(resource, pattern.toString())));
@@ -36,7 +46,7 @@ record OpenResources(Map<Resource, String> closed, List<Resource> own) {
         return new OpenResources(
                 closed,
                 Stream.of(Target.STATE_TOPIC, Target.PROGRESS_TOPIC, Target.OWN_TRANSACTIONS, Target.JOURNALS)
-                        .filter(target -> !cluster.hasStateTopic())
+                        .filter(_ -> !inUse)
                         .flatMap(target -> scope.resources(target).stream())
                         .toList());
     }

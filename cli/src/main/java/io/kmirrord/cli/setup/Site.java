@@ -125,6 +125,9 @@ record Site(
         if (!cluster.versions().hasGroupConfigs()) {
             features.remove(Feature.GROUP_CONFIGS);
         }
+        if (!options.oneWay() && cluster.name().equals(source.name())) {
+            features.add(Feature.SOURCE_CLOSURE);
+        }
         Scope scope = new Scope(
                 cluster.stateTopic(),
                 cluster.progressTopic(),

@@ -28,9 +28,10 @@ record SiteFiles(Site site, Layout layout, Passwords passwords, Map<String, Node
             files.put(Layout.RECOVERY_CLUSTERS, namedClusters(Role.RECOVERY));
         }
         for (ClusterFacts cluster : site.clusters()) {
-            new GrantsScript(site, cluster, layout)
-                    .text()
-                    .ifPresent(script -> files.put(cluster.name() + "/" + GrantsScript.FILE, script));
+            GrantsScript scripts = new GrantsScript(site, cluster, layout);
+            scripts.text().ifPresent(script -> files.put(cluster.name() + "/" + GrantsScript.FILE, script));
+            scripts.revocation()
+                    .ifPresent(script -> files.put(cluster.name() + "/" + GrantsScript.REVOKE_FILE, script));
         }
         for (ClusterFacts cluster : site.installed()) {
             nodeFiles(cluster).files().forEach((path, text) -> files.put(cluster.name() + "/" + path, text));

@@ -180,7 +180,7 @@ public final class ClusterOptions {
     StateTopicConfig destination(Map<String, String> environment) {
         var properties = new HashMap<String, Object>();
         commandConfig(environment)
-                .ifPresent(file -> properties.putAll(TextFiles.read(file, () -> ClientFiles.read(file))));
+                .ifPresent(file -> properties.putAll(TextFiles.read(file, () -> ClientFiles.readWithKey(file))));
         bootstrap
                 .or(() -> properties.containsKey("bootstrap.servers")
                         ? Optional.empty()

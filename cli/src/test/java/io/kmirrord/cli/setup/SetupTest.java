@@ -150,7 +150,7 @@ final class SetupTest {
                                         .options("User:" + user)
                                         .replace("'", "")))));
         List<String> granted = new ArrayList<>();
-        for (String call : grants("west", "")
+        for (String call : grants("east", "")
                 .changes()
                 .lines()
                 .filter(line -> line.contains("<--add>"))
@@ -339,7 +339,7 @@ final class SetupTest {
                 .hasMessageContainingAll("cluster west", "older than 4.1 on broker 2", "--one-way");
         oneWay = true;
         assertThat(setup().print()).doesNotContain("switchover", "node of west");
-        assertThat(files(site("west"))).containsExactly(site("west/grants.sh"));
+        assertThat(files(site("west"))).containsExactlyInAnyOrder(site("west/grants.sh"), site("west/revoke.sh"));
         assertThat(matches("<--allow-principal><(.*?)>", grants("west", "").changes()))
                 .containsOnly("User:mirror");
         assertThat(site("mirrors.yaml")).content().contains("failback,switchover");

@@ -113,6 +113,7 @@ final class SecurityGuideTest {
             case ACL_SYNC -> "for the ACL sync";
             case CONSISTENT_FAILOVER, AUTOMATIC_JOURNAL -> "for transactions and ordered topics";
             case GROUP_CONFIGS, SAFEGUARDS -> "recommended";
+            case SOURCE_CLOSURE -> "on a source without a state topic";
             case ON_DEMAND -> "on demand";
         };
     }

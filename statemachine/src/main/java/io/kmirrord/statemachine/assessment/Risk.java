@@ -40,7 +40,7 @@ public enum Risk {
     ACLS_MAY_LOCK_OUT(
             Status.OPEN,
             "applications would lack their ACLs",
-            "sync them, but if allow.everyone.if.no.acl.found is true, first add ACLs for the daemons"),
+            "sync them; if allow.everyone.if.no.acl.found is true, a first ACL locks out other clients, and one that you add by hand also the daemons"),
     ACLS_MISSING(
             Status.OPEN,
             "applications would lack their ACLs",

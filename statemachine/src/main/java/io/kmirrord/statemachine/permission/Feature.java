@@ -19,6 +19,8 @@ public enum Feature {
     GROUP_CONFIGS(false),
     /** Checks, comparisons and repairs without which a mirror still replicates and fails over. */
     SAFEGUARDS(false),
+    /** The report of a source that has closed itself after a failover, and has no state topic yet. No mirror's settings enable it. */
+    SOURCE_CLOSURE(false),
     /** Rare operations, whose permissions are granted when they are used. No mirror's settings enable it. */
     ON_DEMAND(false);
 

@@ -8,6 +8,7 @@ import static io.kmirrord.statemachine.permission.Feature.GROUP_CONFIGS;
 import static io.kmirrord.statemachine.permission.Feature.GROUP_SYNC;
 import static io.kmirrord.statemachine.permission.Feature.ON_DEMAND;
 import static io.kmirrord.statemachine.permission.Feature.SAFEGUARDS;
+import static io.kmirrord.statemachine.permission.Feature.SOURCE_CLOSURE;
 import static io.kmirrord.statemachine.permission.Role.CALLER;
 import static io.kmirrord.statemachine.permission.Role.DAEMON;
 import static io.kmirrord.statemachine.permission.Role.MIRROR;
@@ -45,7 +46,10 @@ public enum Permission {
             new Use(VIEWER, BASIC, "validating the topic"),
             new Use(RECOVERY, BASIC, "validating the topic")),
     CREATE_STATE(
-            Operation.CREATE, Target.STATE_TOPIC, new Use(OPERATOR, BASIC, "the first `create`, and `state import`")),
+            Operation.CREATE,
+            Target.STATE_TOPIC,
+            new Use(DAEMON, SOURCE_CLOSURE, "reporting that it has closed itself"),
+            new Use(OPERATOR, BASIC, "the first `create`, and `state import`")),
     DELETE_STATE(
             Operation.DELETE,
             Target.STATE_TOPIC,
@@ -62,10 +66,15 @@ public enum Permission {
             new Use(VIEWER, BASIC, "offsets and replication lag")),
     WRITE_PROGRESS(
             Operation.WRITE, Target.PROGRESS_TOPIC, new Use(DAEMON, BASIC, "publishing offsets and replication lag")),
-    DESCRIBE_PROGRESS_CONFIGS(Operation.DESCRIBE_CONFIGS, Target.PROGRESS_TOPIC, new Use(OPERATOR, BASIC, "`create`")),
+    DESCRIBE_PROGRESS_CONFIGS(
+            Operation.DESCRIBE_CONFIGS,
+            Target.PROGRESS_TOPIC,
+            new Use(DAEMON, SOURCE_CLOSURE, "validating the topic"),
+            new Use(OPERATOR, BASIC, "`create`")),
     CREATE_PROGRESS(
             Operation.CREATE,
             Target.PROGRESS_TOPIC,
+            new Use(DAEMON, SOURCE_CLOSURE, "reporting that it has closed itself"),
             new Use(OPERATOR, BASIC, "the first `create`, and `state import`")),
     WRITE_TRANSACTIONS(
             Operation.WRITE,

@@ -221,6 +221,9 @@ final class InheritedSitesTest {
         site.acls.put(deny);
         assertThat(expect(Precaution.ACLS, Risk.ACLS_MANUAL).steps()).hasSize(1);
         site.destination.brokers().set("allow.everyone.if.no.acl.found", "");
-        expect(Precaution.ACLS, Risk.ACLS_MAY_LOCK_OUT);
+        assertThat(expect(Precaution.ACLS, Risk.ACLS_MAY_LOCK_OUT).risk().remedy("west"))
+                .as("the sync adds the daemons' ACLs, but the printed grant does not")
+                .contains("by hand also the daemons")
+                .doesNotContain("first add ACLs");
     }
 }
