@@ -33,12 +33,12 @@ public record EndedDrill(String mirror, List<String> topics, boolean hasOthers) 
         BiPredicate<String, DrillEnd> recent = (topic, end) ->
                 facts.statesOf(Objects.requireNonNull(facts.topics().get(topic)).topicId()).values().stream()
                         .anyMatch(state -> Math.abs(state.memory().contactMs()) < end.atMs() + RECENT_MS);
-        return !of(view, mirror, List.of(), recent).topics().isEmpty();
+        return !of(view, mirror, recent).topics().isEmpty();
     }
 
-    /** Returns the topics whose drill has ended without the source, or is about to. Call it on the view's thread. */
-    public static EndedDrill withoutSource(StateView view, String mirror, Collection<String> ending) {
-        return of(view, mirror, ending, (topic, end) -> end.withoutSource());
+    /** Returns the topics whose drill has ended without the source. Call it on the view's thread. */
+    public static EndedDrill withoutSource(StateView view, String mirror) {
+        return of(view, mirror, (topic, end) -> end.withoutSource());
     }
 
     /** Returns those for which the coordinator has found no recovery point. Call it on the view's thread. */
@@ -51,19 +51,16 @@ public record EndedDrill(String mirror, List<String> topics, boolean hasOthers) 
         return of(
                 view,
                 mirror,
-                List.of(),
                 (topic, end) -> blocked.contains(topic) && (end.withoutSource() || unrecorded.contains(topic)));
     }
 
-    private static EndedDrill of(
-            StateView view, String mirror, Collection<String> ending, BiPredicate<String, DrillEnd> wanted) {
+    private static EndedDrill of(StateView view, String mirror, BiPredicate<String, DrillEnd> wanted) {
         Collection<StateView.DesiredTopic> all = view.topics(mirror).values();
         Set<String> topics = all.stream()
-                .filter(topic -> ending.contains(topic.topic())
-                        || (topic.state() != Desired.STOPPED
-                                && DrillEnd.of(view, mirror, topic.topic(), topic.generation())
-                                        .filter(end -> wanted.test(topic.topic(), end))
-                                        .isPresent()))
+                .filter(topic -> topic.state() != Desired.STOPPED
+                        && DrillEnd.of(view, mirror, topic.topic(), topic.generation())
+                                .filter(end -> wanted.test(topic.topic(), end))
+                                .isPresent())
                 .map(StateView.DesiredTopic::topic)
                 .collect(Collectors.toSet());
         return new EndedDrill(

@@ -16,7 +16,6 @@ import io.kmirrord.statemachine.assessment.Rehearsals;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.Plural;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,16 +43,10 @@ record FindingReport(
      *
      * @param partial whether the mirror has topics that the operator did not select
      */
-    record About(
-            String mirror,
-            Map<String, String> config,
-            Evidence evidence,
-            @Nullable String sourceAwaySince,
-            boolean partial) {
+    record About(String mirror, Evidence evidence, @Nullable String sourceAwaySince, boolean partial) {
         static About of(Observation seen, Evidence evidence) {
             return new About(
                     seen.facts().mirror(),
-                    seen.facts().definition().config(),
                     evidence,
                     seen.sourceAwaySince(evidence),
                     !topics(evidence.partitions().stream())

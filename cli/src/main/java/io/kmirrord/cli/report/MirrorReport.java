@@ -148,7 +148,7 @@ public record MirrorReport(
     }
 
     FindingReport.About about() {
-        return new FindingReport.About(mirror, config, evidence, sourceAwaySince, partial);
+        return new FindingReport.About(mirror, evidence, sourceAwaySince, partial);
     }
 
     @JsonProperty

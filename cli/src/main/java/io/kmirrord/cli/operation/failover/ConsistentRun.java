@@ -78,7 +78,7 @@ public record ConsistentRun(
         boolean ended = !drill && destination.readToEnd(view -> EndedDrill.isRecent(view, mirror()));
         if (ended && !destination.read(plan::unfinished).isEmpty()) {
             // A repeated command has no preview, and completes a decision that has left these topics out.
-            return destination.read(view -> EndedDrill.withoutSource(view, mirror(), List.of()));
+            return destination.read(view -> EndedDrill.withoutSource(view, mirror()));
         }
         RecoverySets sets = ended ? previewed().map(this::sets).orElse(RecoverySets.NONE) : RecoverySets.NONE;
         return destination.read(view -> EndedDrill.blocked(view, mirror(), sets));
