@@ -29,7 +29,7 @@ final class SourceRunningTest {
 
     private final FakeCluster cluster = VerbFixture.west();
 
-    /** Each daemon answers with the number of partitions whose leaders respond, or -1 if the source is unreachable. */
+    /** Each daemon responds with the number of partitions whose leaders respond, or -1 if the source is unreachable. */
     private void daemons(Map<Integer, Integer> answers) {
         for (int node : List.of(1, 2)) {
             cluster.state.seed(new StateRecord(

@@ -129,7 +129,7 @@ public record Restriction(String topic, List<AclBinding> own, List<AclBinding> c
      */
     public String advice(String servers) {
         String commands = AclCommandLines.of("--add", acls(), servers);
-        // A report that is cut off would end in the middle of a command.
+        // A shortened report would end in the middle of a command.
         return commands.length() <= AclCommandLines.LONGEST
                 ? "run " + commands
                 : (own.isEmpty() ? "" : "run " + AclCommandLines.of("--add", own, servers) + ", then ")

@@ -119,7 +119,7 @@ record TopicAccess(
                 String consent =
                         "to mirror such topics regardless, start them with `--accept WIDER_ACCESS`, or give the mirror "
                                 + AclSettings.WIDER_ACCESS + "=true";
-                // A summary would cut the commands off.
+                // A summary would shorten the commands.
                 String summary =
                         "follow the advice of `mirrorctl describe " + calls.mirror() + " --all`, or " + consent;
                 rejections.put(
