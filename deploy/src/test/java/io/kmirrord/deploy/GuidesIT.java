@@ -42,7 +42,7 @@ final class GuidesIT {
             }
             Guide.install(east, false);
             Guide operator = new Guide(east.host(), false);
-            operator.follow("start/first-mirror.md", Map.of());
+            operator.follow("operate/mirrors.md", "A mirror by hand", Map.of());
             east.awaitSame(west, TOPIC);
 
             Guide.Event drill = () -> east.write(FIRST, 5, "drill");

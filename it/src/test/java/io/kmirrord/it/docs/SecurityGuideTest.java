@@ -59,7 +59,7 @@ final class SecurityGuideTest {
     void theExamplesOfTheManualFitTogether() throws IOException {
         assertThat(Files.readString(DOCS.resolve("deploy/sources.md")))
                 .contains("sasl.username=" + USERS.get(Role.MIRROR) + "\n", "topics=" + TOPICS + "\n");
-        assertThat(Files.readString(DOCS.resolve("start/first-mirror.md"))).contains("--topics orders\n");
+        assertThat(Files.readString(DOCS.resolve("operate/mirrors.md"))).contains("--topics orders\n");
         assertThat(TopicPatterns.parse(List.of(TOPICS)).matches("orders")).isTrue();
     }
 

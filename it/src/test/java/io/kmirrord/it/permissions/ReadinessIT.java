@@ -116,7 +116,7 @@ final class ReadinessIT {
 
     private static void requireInTheGuide(String report) throws IOException {
         List<String> counts = printed(report, "(?m)^(.* for a disaster: .*|Ready: .*)");
-        assertThat(Files.readAllLines(Path.of("..", "docs", "start", "prepare.md")))
+        assertThat(Files.readAllLines(Path.of("..", "docs", "operate", "health.md")))
                 .as(report)
                 .containsAll(counts);
         assertThat(report).contains("ok: 7 topics, 1 broker");
@@ -152,7 +152,7 @@ final class ReadinessIT {
         }
     }
 
-    /** Keeps a transcript, from which docs/start/prepare.md takes its output. */
+    /** Keeps a transcript, from which docs/operate/health.md takes its output. */
     private static Console console(String command) throws Exception {
         List<String> words = words(command);
         assertThat(words.remove(0)).isEqualTo("mirrorctl");

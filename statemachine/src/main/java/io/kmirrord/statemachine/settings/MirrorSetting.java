@@ -270,7 +270,7 @@ public final class MirrorSetting {
                     Precaution.DISMISSED,
                     List.of(),
                     Precaution::parse,
-                    "Items of the [readiness report](prepare.md#dismiss-an-item) whose risk you accept, comma-separated, such as `quotas,switchover,broker-settings:super.users`");
+                    "Items of the [readiness report](health.md#dismiss-an-item) whose risk you accept, comma-separated, such as `quotas,switchover,broker-settings:super.users`");
 
     private MirrorSetting() {}
 }
