@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# The daemons' permissions from docs/deploy/security.md. Replace orders with the prefix of your mirror topics.
+# The daemons' permissions from docs/reference/permissions.md. Replace orders with the prefix of your mirror topics.
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaUser
 metadata:

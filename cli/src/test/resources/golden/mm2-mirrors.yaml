@@ -35,13 +35,13 @@
 # config.providers.file.class            not needed     source profiles name files with passwords
 # east->west.enabled                     not needed     the flow does not replicate to east
 # east->west.topics                      not needed     the flow does not replicate to east
-# east.bootstrap.servers                 not needed     connection to east: --bootstrap-server and --command-config of mirrorctl, docs/deploy/daemon.md for the daemons
-# east.security.protocol                 not needed     connection to east: --bootstrap-server and --command-config of mirrorctl, docs/deploy/daemon.md for the daemons
-# emit.heartbeats.interval.seconds       not needed     the daemons measure replication lag: mirrorctl list, docs/operate/metrics.md
+# east.bootstrap.servers                 not needed     connection to east: --bootstrap-server and --command-config of mirrorctl, docs/reference/settings.md for the daemons
+# east.security.protocol                 not needed     connection to east: --bootstrap-server and --command-config of mirrorctl, docs/reference/settings.md for the daemons
+# emit.heartbeats.interval.seconds       not needed     the daemons measure replication lag: mirrorctl list, docs/operate/health.md
 # exactly.once.source.support            not needed     each record is replicated once, at its source offset
 # groups                                 not needed     all groups are included by default
 # offset-syncs.topic.replication.factor  not needed     offsets are preserved, so no translation is needed
-# refresh.topics.interval.seconds        not needed     discovery.interval.ms of the daemons, docs/deploy/daemon.md
+# refresh.topics.interval.seconds        not needed     discovery.interval.ms of the daemons, docs/reference/settings.md
 # tasks.max                              not needed     configures Kafka Connect, which kmirrord does not use
 # west.consumer.max.poll.records         not needed     the daemons configure their own clients
 mirrors:

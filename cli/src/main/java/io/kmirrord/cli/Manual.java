@@ -81,7 +81,7 @@ public final class Manual {
         addExamples(lines, List.of(usage.footer()));
         lines.add(".SH SEE ALSO");
         lines.add(
-                "operate/mirrorctl.md and runbooks/ in the manual, which is /usr/share/doc/kmirrord, or docs/ in the archive");
+                "operate/mirrors.md and runbooks/ in the manual, which is /usr/share/doc/kmirrord, or docs/ in the archive");
         return String.join("\n", lines) + "\n";
     }
 

@@ -54,10 +54,11 @@ final class Guide {
 
     /** Like the other overload, but follows the guide of another release. */
     static void install(KafkaHost at, boolean exchanged, Path pages) throws Exception {
-        // The manuals of 0.4.0 and earlier have no start/ directory.
-        String page = Files.isDirectory(pages.resolve("start")) ? "start/install.md" : "install.md";
         new Guide(at.host(), exchanged, pages)
-                .follow(page, Map.of("systemctl enable --now kmirrord@main", ownPort(at)));
+                .follow(
+                        "start/install.md",
+                        "Debian and Ubuntu",
+                        Map.of("systemctl enable --now kmirrord@main", ownPort(at)));
         at.awaitServing();
     }
 

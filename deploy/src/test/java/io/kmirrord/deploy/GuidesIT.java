@@ -41,18 +41,20 @@ final class GuidesIT {
                 west.write(new TopicPartition(TOPIC, partition), 100, "first of " + partition);
             }
             Guide.install(east, false);
-            Guide operator = new Guide(east.host(), false);
-            operator.follow("operate/mirrors.md", "A mirror by hand", Map.of());
+            // Each page starts in a new shell, so that none relies on the variables of another.
+            new Guide(east.host(), false).follow("operate/mirrors.md", "Create a mirror", Map.of());
             east.awaitSame(west, TOPIC);
 
+            nameClustersAsSetupDoes(east);
             Guide.Event drill = () -> east.write(FIRST, 5, "drill");
-            operator.follow(
-                    "runbooks/drill.md",
-                    Map.of(
-                            "mirrorctl end-drill west --dry-run",
-                            drill,
-                            "mirrorctl start west --topics refunds --overwrite-local",
-                            () -> drillThatDeletesRecords(west, east)));
+            new Guide(east.host(), false)
+                    .follow(
+                            "runbooks/drill.md",
+                            Map.of(
+                                    "mirrorctl --cluster east end-drill west --dry-run",
+                                    drill,
+                                    "mirrorctl --cluster east start west --topics refunds --overwrite-local",
+                                    () -> drillThatDeletesRecords(west, east)));
             assertThat(east.read(REFUNDS)).containsExactly("mirrored-0");
             east.awaitSame(west, TOPIC);
 
@@ -65,21 +67,18 @@ final class GuidesIT {
                 west.host().ok("systemctl start kafka");
                 west.awaitServing();
             };
-            nameClustersAsSetupDoes(east);
-            // In a shell of its own, so that the failback runbook uses the file of clusters that it writes.
-            Guide onCall = new Guide(east.host(), false);
-            onCall.follow("runbooks/failover.md", Map.of(LIST, outage, DENY_WRITES, recovery));
+            new Guide(east.host(), false).follow("runbooks/failover.md", Map.of(LIST, outage, DENY_WRITES, recovery));
             west.awaitPrinted(west.tool("acls") + "--list", "operation=WRITE, permissionType=DENY");
 
             east.write(FIRST, 50, "after the failover");
             west.write(FIRST, 12, "written in the old source");
             Guide.install(west, true);
-            operator.follow("runbooks/failback.md", Map.of());
+            new Guide(east.host(), false).follow("runbooks/failback.md", Map.of());
             assertThat(west.read(TOPIC)).hasSize(350).contains("after the failover-49");
             assertThat(west.host().ok(west.tool("acls") + "--list")).doesNotContain("DENY");
 
             west.write(FIRST, 50, "after the failback");
-            operator.follow("runbooks/planned-switch.md", Map.of());
+            new Guide(east.host(), false).follow("runbooks/planned-switch.md", Map.of());
             east.awaitSame(west, TOPIC);
             east.write(FIRST, 1, "after the switch");
             west.awaitSame(east, TOPIC);

@@ -125,7 +125,8 @@ final class UpgradeIT {
         };
         Guide.Event notRestarted = () -> refused(host, "uses the bridge");
         operator.follow(
-                "runbooks/uninstall.md",
+                "start/install.md",
+                "Uninstall",
                 Map.of(
                         "rm /etc/systemd/system/kafka.service.d/kmirrord-bridge.conf", tooEarly,
                         "systemctl restart kafka", notRestarted,

@@ -64,7 +64,7 @@ public enum RefusalCode {
             "if the applications use this cluster, leave the topics stopped and run `mirrorctl plan failback MIRROR`"),
     UPLOADED_DATA(
             "the records to truncate are in tiered storage",
-            "replicate the topic from scratch as in docs/deploy/tiered-storage.md, or exclude it"),
+            "replicate the topic from scratch as in docs/deploy/storage-bridge.md, or exclude it"),
     REPLICAS_NOT_READY(
             "a partition to truncate has no leader, is below its minimum ISR, or is moving to another log directory",
             "retry when the partition is ready, or select the other topics with `--topics`"),

@@ -45,7 +45,7 @@ final class ReadinessItems {
                                 Precaution.CONFIGS,
                                 "only some destination brokers apply a topic config that deletes records or breaks clients",
                                 "run the commands that `mirrorctl check MIRROR` prints")
-                        .with(Fact.MANUAL, "docs/operate/topic-configs.md"));
+                        .with(Fact.MANUAL, "docs/operate/sync.md"));
     }
 
     private static List<Code> ofApplications() {
@@ -60,7 +60,7 @@ final class ReadinessItems {
                                 "a principal with an ACL on a mirrored topic lacks that ACL on the destination, or one on its groups or transactional ids. An ACL that you put in acls.exclude is only listed as intended",
                                 "sync the ACLs, unless another tool manages them")
                         .with(Fact.COST, "the source's administrators can then grant access on the destination")
-                        .with(Fact.MANUAL, "docs/operate/acls.md"),
+                        .with(Fact.MANUAL, "docs/operate/sync.md"),
                 item(
                         Precaution.USERS,
                         "a SCRAM user is missing, other than the mirror's own and those in users.exclude",
@@ -69,7 +69,7 @@ final class ReadinessItems {
                                 Precaution.BROKER_SETTINGS,
                                 "a broker config or feature of the destination could reject an application that the source accepts, or Kafka's internal topics on the destination lack replicas",
                                 "change it on the destination, which usually needs a restart. If that would weaken the destination, adapt the applications, and dismiss that key as broker-settings:KEY")
-                        .with(Fact.MANUAL, "docs/reference/broker-settings.md"));
+                        .with(Fact.MANUAL, "docs/operate/health.md"));
     }
 
     private static List<Code> ofOffsetsAndLimits() {

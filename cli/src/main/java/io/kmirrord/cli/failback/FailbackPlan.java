@@ -90,7 +90,7 @@ public record FailbackPlan(
         }
         if (!uploaded.isEmpty()) {
             throw CliError.NO_FAILBACK.withRemedy(
-                    "select the other topics with --topics, and replicate these from scratch as in docs/deploy/tiered-storage.md",
+                    "select the other topics with --topics, and replicate these from scratch as in docs/deploy/storage-bridge.md",
                     mirror,
                     "on " + returned() + ", the records to truncate in " + Texts.some(uploaded)
                             + " are in tiered storage, which Kafka cannot truncate (UPLOADED_DATA)");

@@ -57,7 +57,7 @@ public record OlderRecords(String active, String returned, long offsets, List<St
         if (offsets > 0) {
             notes.add(active + " lacks " + Plural.of(offsets, "older record") + " of " + returned + " ("
                     + Texts.some(ranges)
-                    + "), so applications on " + active + " cannot read them; docs/operate/retention.md describes how "
+                    + "), so applications on " + active + " cannot read them; docs/operate/sync.md describes how "
                     + returned
                     + " keeps them");
         }

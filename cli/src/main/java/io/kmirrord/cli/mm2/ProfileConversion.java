@@ -169,9 +169,8 @@ final class ProfileConversion {
                 .findFirst()
                 .orElse("the identity of MirrorMaker 2");
         file("sasl.aws.credentials.file", "the AWS credentials of " + identity, "aws.json");
-        notes.add(
-                "The source profile of " + flow.name() + " uses Amazon MSK IAM. The daemon does not obtain AWS"
-                        + " credentials itself: write and renew sasl.aws.credentials.file as in docs/deploy/hosted-sources.md.");
+        notes.add("The source profile of " + flow.name() + " uses Amazon MSK IAM. The daemon does not obtain AWS"
+                + " credentials itself: write and renew sasl.aws.credentials.file as in docs/deploy/sources.md.");
         allowUnencrypted(!tls);
     }
 

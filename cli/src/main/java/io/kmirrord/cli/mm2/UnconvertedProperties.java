@@ -26,7 +26,7 @@ record UnconvertedProperties(String target, List<Flow> flows, List<String> clust
     private static final PropertyResult BATCHES =
             PropertyResult.noEquivalent("batches are replicated unchanged, with their compression and transactions");
     private static final PropertyResult LAG =
-            PropertyResult.notNeeded("the daemons measure replication lag: mirrorctl list, docs/operate/metrics.md");
+            PropertyResult.notNeeded("the daemons measure replication lag: mirrorctl list, docs/operate/health.md");
 
     /** Rules by key; a trailing asterisk matches the rest of the key. The first match applies. */
     private static final Map<String, PropertyResult> RULES = new LinkedHashMap<>();
@@ -45,7 +45,7 @@ record UnconvertedProperties(String target, List<Flow> flows, List<String> clust
                 "replication.policy*", PropertyResult.notNeeded("only the class and the separator affect topic names"));
         rules.put(
                 "refresh.topics.interval.seconds",
-                PropertyResult.notNeeded("discovery.interval.ms of the daemons, docs/deploy/daemon.md"));
+                PropertyResult.notNeeded("discovery.interval.ms of the daemons, docs/reference/settings.md"));
         rules.put("refresh.groups*", PropertyResult.notNeeded("each group sync discovers new groups"));
         rules.put(
                 "use.defaults.from",
@@ -81,7 +81,7 @@ record UnconvertedProperties(String target, List<Flow> flows, List<String> clust
                 PropertyResult.noEquivalent("tokens come from client credentials or from a file"));
         rules.put(
                 "sasl.oauthbearer.strimzi.*",
-                PropertyResult.noEquivalent("see docs/deploy/sources.md for the OAuth settings"));
+                PropertyResult.noEquivalent("see docs/reference/settings.md for the OAuth settings"));
         rules.put("ssl.*", UNUSED);
         rules.put("sasl.*", UNUSED);
         rules.put("client.*", BY_DAEMONS);
@@ -164,8 +164,9 @@ record UnconvertedProperties(String target, List<Flow> flows, List<String> clust
 
     private PropertyResult ofCluster(String cluster, String key, String value) {
         if (cluster.equals(target) && isConnection(key)) {
-            return PropertyResult.notNeeded("connection to " + target
-                    + ": --bootstrap-server and --command-config of mirrorctl, docs/deploy/daemon.md for the daemons");
+            return PropertyResult.notNeeded(
+                    "connection to " + target
+                            + ": --bootstrap-server and --command-config of mirrorctl, docs/reference/settings.md for the daemons");
         }
         return flows.stream().anyMatch(flow -> flow.source().equals(cluster)) || cluster.equals(target)
                 ? ofRest(key, value)

@@ -174,7 +174,7 @@ public record VerifyReport(
         }
         if (differences.stream().anyMatch(row -> row.cluster() == Side.SOURCE)) {
             blocks.add(
-                    "A follower on the source differs from its own leader, and either of them can be the wrong one. Repair the source before you change the destination: see docs/operate/verify.md#repair-a-replica.");
+                    "A follower on the source differs from its own leader, and either of them can be the wrong one. Repair the source before you change the destination: see docs/operate/health.md#repair-a-replica.");
         }
         if (!notCompared.isEmpty()) {
             var table = new TextTable("TOPIC", "PARTITION", "COMPARED TO", "OF", "WHY NOT ALL");

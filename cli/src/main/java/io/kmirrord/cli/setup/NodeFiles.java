@@ -229,7 +229,7 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout, Passwords passw
             settings.put("sources.dir", etc() + "/sources");
         }
         settings.putAll(topicNames(cluster));
-        return marker() + " All settings: docs/reference/daemon-settings.md\n"
+        return marker() + " All settings: docs/reference/settings.md\n"
                 + (daemonHasPassword()
                         ? "# " + SCRIPT + " appends the daemons' password from the directory of secrets.\n"
                         : "")
@@ -247,7 +247,7 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout, Passwords passw
     }
 
     private String bridge() {
-        return marker() + " All settings: docs/deploy/storage-bridge.md\n"
+        return marker() + " All settings: docs/reference/settings.md\n"
                 + "socket.path=" + SOCKET + "\nallowed.users=kmirrord\nfences.required=true\n"
                 + "# Use the same value on every node. A change needs a rolling restart.\n"
                 + PropertyText.line(NodeSettings.TOPICS_ALLOWED, topicsAllowed);
@@ -267,7 +267,7 @@ record NodeFiles(Site site, ClusterFacts cluster, Layout layout, Passwords passw
         if (!rules.isBlank()) {
             profile.put("acls.allowed", rules);
         }
-        return marker() + " All settings: docs/deploy/sources.md\n" + PropertyText.of("", profile);
+        return marker() + " All settings: docs/reference/settings.md\n" + PropertyText.of("", profile);
     }
 
     private String script() {

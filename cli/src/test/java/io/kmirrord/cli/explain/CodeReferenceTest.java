@@ -86,16 +86,14 @@ final class CodeReferenceTest {
 
     @Test
     void thePageListsTheEffectsOnMoves() throws IOException {
-        StringBuilder table = new StringBuilder(header(
-                Stream.of("findings"),
-                Stream.of(Move.values()).map(Move::command),
-                Stream.of("reason", "listed under")));
+        StringBuilder table = new StringBuilder(
+                header(Stream.of("findings"), Stream.of(Move.values()).map(Move::command), Stream.of()));
         for (MoveRule rule : MoveRule.values()) {
             assertThat(members(rule)).as(rule.name()).isNotEmpty();
             table.append(row(
                     Stream.of(members(rule)),
                     Stream.of(Move.values()).map(move -> Code.effect(rule, move)),
-                    Stream.of(rule.why(), rule.consequence().heading())));
+                    Stream.of()));
         }
         check("moves", table.toString());
     }

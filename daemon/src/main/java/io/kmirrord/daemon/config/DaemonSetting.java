@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Every setting of a daemon, in the order of the generated {@code docs/reference/daemon-settings.md}. */
+/** Every setting of a daemon, in the order of the generated {@code docs/reference/settings.md}. */
 public final class DaemonSetting {
     private static final int KIB = 1 << 10;
     private static final int MIB = 1 << 20;
@@ -59,7 +59,7 @@ public final class DaemonSetting {
             0,
             TIB,
             "Maximum fetch throughput of the daemon, across all mirrors; `0` means no limit. Reloaded when"
-                    + " the file changes; see [Limits](daemon.md#limits)");
+                    + " the file changes; see [Catch-ups](performance.md#catch-ups)");
     static final Setting<Boolean> FETCH_YIELDS = TABLE.flag(
             "fetch.yields.to.clients",
             true,
@@ -131,7 +131,7 @@ public final class DaemonSetting {
     static final Setting<Boolean> CLOSE_AFTER_FAILOVER = TABLE.flag(
             "close.after.failover",
             true,
-            "Whether this cluster [rejects writes](runbooks/source-rejects-writes.md#after-a-failover) to topics that a cluster in `sources.dir`"
+            "Whether this cluster [rejects writes](runbooks/failback.md#the-closed-source) to topics that a cluster in `sources.dir`"
                     + " has taken over with a failover. Set it to false on every host if that cluster's operators must not be able to close this one");
 
     static final Setting<Long> DISCOVERY_INTERVAL = TABLE.number(
@@ -148,7 +148,7 @@ public final class DaemonSetting {
             "http.listen",
             "127.0.0.1:9464",
             Endpoint::parse,
-            "Address of the metrics and health endpoints; see [metrics.md](metrics.md)");
+            "Address of the metrics and health endpoints; see [Monitoring](health.md#monitoring)");
     static final Setting<Integer> PARTITION_SERIES_MAX = TABLE.integer(
             "metrics.partition.series.max",
             1_000,
@@ -164,7 +164,7 @@ public final class DaemonSetting {
             86_400_000,
             1_000,
             31_536_000_000L,
-            "Time for which a record of the state topic must be obsolete before it is removed; see [Cleanup](daemon.md#cleanup)");
+            "Time for which a record of the state topic must be obsolete before it is removed");
     static final Setting<Integer> HISTORY_MAX = TABLE.integer(
             "history.max.operations",
             1_000,

@@ -193,7 +193,7 @@ final class SourceEffects {
                             LOG.warn(
                                     "{}: the source has compacted away offsets {} to {} and their leader epochs, so they cannot be"
                                             + " compared. If it also had an unclean leader election or a restore, the destination"
-                                            + " may keep keys that the source lost; see docs/runbooks/diverged-source.md",
+                                            + " may keep keys that the source lost; see docs/runbooks/troubleshooting.md",
                                     partition,
                                     from,
                                     endOffset - 1);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Runs the recipe of docs/deploy/hosted-sources.md against a source without kmirrord. A compacted topic simulates a registry. */
+/** Runs the recipe of docs/deploy/sources.md against a source without kmirrord. A compacted topic simulates a registry. */
 @Tag("clients")
 final class InternalTopicsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -44,7 +44,7 @@ final class InternalTopicsIT {
 
     /** Returns the arguments of the recipe's commands, with the topic names of {@link ConnectWorker}. */
     private static List<String[]> recipe() throws IOException {
-        return Files.readAllLines(Path.of("..", "docs", "deploy", "hosted-sources.md")).stream()
+        return Files.readAllLines(Path.of("..", "docs", "deploy", "sources.md")).stream()
                 .map(String::strip)
                 .filter(line -> line.startsWith("mirrorctl "))
                 .map(line -> line.replace("mirrorctl ", "")

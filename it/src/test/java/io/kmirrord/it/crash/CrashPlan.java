@@ -52,18 +52,4 @@ final class CrashPlan {
         }
         return points;
     }
-
-    /** Returns the guide's table of the states and jobs in which each lifecycle has crashes. */
-    static String render() {
-        StringBuilder text = new StringBuilder("| life of the topic | crashes | in |\n|---|---:|---|\n");
-        for (Life life : Life.values()) {
-            List<String> jobs = life.points().stream()
-                    .map(point -> point.split(" ", 3)[1])
-                    .distinct()
-                    .toList();
-            text.append(
-                    "| %s | %d | %s |\n".formatted(life.text(), life.points().size(), String.join(", ", jobs)));
-        }
-        return text.toString();
-    }
 }

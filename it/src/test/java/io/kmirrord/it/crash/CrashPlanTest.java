@@ -4,16 +4,12 @@ package io.kmirrord.it.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** The crash plan covers every point of the state machine, and the guide shows the plan. */
+/** The crash plan covers every point of the state machine. */
 final class CrashPlanTest {
-    private static final Path DOCUMENT = Path.of("../docs/development/statemachine.md");
-    private static final String BEGIN = "<!-- crash points: generated -->\n";
 
     @Test
     void everyPointBetweenTwoEffectsHasACrash() throws IOException {
@@ -22,17 +18,5 @@ final class CrashPlanTest {
             planned.addAll(life.points());
         }
         assertThat(planned).containsExactlyInAnyOrderElementsOf(CrashPlan.known());
-    }
-
-    @Test
-    void theGuideShowsThePlan() throws IOException {
-        if (Boolean.getBoolean("golden.update")) {
-            String document = Files.readString(DOCUMENT);
-            Files.writeString(
-                    DOCUMENT, document.substring(0, document.indexOf(BEGIN) + BEGIN.length()) + CrashPlan.render());
-        }
-        assertThat(Files.readString(DOCUMENT))
-                .as("run with -Dgolden.update=true after a wanted change")
-                .endsWith(BEGIN + CrashPlan.render());
     }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Writes the tables and commands of the security guide from the table of permissions. */
+/** Writes the tables and commands of the permissions reference from the table of permissions. */
 final class SecurityGuideTest {
     private static final Path DOCS = Path.of("..", "docs");
     private static final String TOPICS = "orders.*";
@@ -42,7 +42,7 @@ final class SecurityGuideTest {
     void theGuideListsThePermissionsOfEachRole(Role role) throws IOException {
         String name = role.name().toLowerCase(Locale.ROOT);
         Golden.checkPart(
-                DOCS.resolve("deploy/security.md"),
+                DOCS.resolve("reference/permissions.md"),
                 "<!-- " + name + ": written by SecurityGuideTest -->\n",
                 "<!-- end of " + name + " -->\n",
                 table(role) + "\n" + (role == Role.CALLER ? "" : commands(EXAMPLE, role) + "\n"));

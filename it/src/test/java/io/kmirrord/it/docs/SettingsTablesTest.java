@@ -3,8 +3,6 @@ package io.kmirrord.it.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.bridge.kafka.ops.OperationSettings;
-import io.kmirrord.bridge.server.ServerConfig;
 import io.kmirrord.daemon.config.DaemonConfig;
 import io.kmirrord.daemon.config.DaemonSetting;
 import io.kmirrord.statemachine.settings.MirrorSetting;
@@ -17,27 +15,26 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The tables of settings in the guides are either generated, or list the existing keys with their actual defaults. */
+/** Generates the tables of a mirror's and the daemon's settings, and checks their defaults. */
 final class SettingsTablesTest {
     private static final Path DOCS = Path.of("../docs").toAbsolutePath().normalize();
+    private static final Path PAGE = DOCS.resolve("reference/settings.md");
     private static final Pattern ROW = Pattern.compile("^\\| `([a-z.]+)` \\| (?:`([^`]*)`)?");
     private static final Pattern LINKED_PAGE = Pattern.compile("(?<=]\\()[^)#]+");
     private static final Map<String, String> REQUIRED =
             Map.of("bootstrap.servers", "127.0.0.1:9092", "bridge.socket", "/tmp/s");
 
     @Test
-    void theGuidesListEverySetting() throws IOException {
-        check("reference/mirror-settings.md", "MirrorSetting", MirrorSetting.TABLE);
-        check("reference/daemon-settings.md", "DaemonSetting", DaemonSetting.TABLE);
+    void thePageListsEverySetting() throws IOException {
+        check("MirrorSetting", MirrorSetting.TABLE);
+        check("DaemonSetting", DaemonSetting.TABLE);
     }
 
     /** A description links to a guide by its file name, and to any other page by its path below docs/. */
@@ -49,7 +46,7 @@ final class SettingsTablesTest {
                 .orElse(page);
     }
 
-    private static void check(String guide, String type, SettingsTable table) throws IOException {
+    private static void check(String type, SettingsTable table) throws IOException {
         StringBuilder rows = new StringBuilder("| setting | default | accepted | meaning |\n|---|---|---|---|\n");
         for (Setting<?> row : table.rows()) {
             String byDefault = row.byDefault().isEmpty() ? "" : "`" + row.byDefault() + "` ";
@@ -58,7 +55,7 @@ final class SettingsTablesTest {
             rows.append("| `%s` | %s| %s| %s |%n".formatted(row.key(), byDefault, accepted, meaning));
         }
         Golden.checkPart(
-                DOCS.resolve(guide),
+                PAGE,
                 "<!-- generated from " + type + ".java: run SettingsTablesTest with -Dgolden.update=true -->\n",
                 "<!-- end of the generated table -->\n",
                 rows.toString());
@@ -66,7 +63,7 @@ final class SettingsTablesTest {
 
     @Test
     void defaultsOfTheDaemonAreThoseOfTheCode() throws IOException, SettingsException {
-        Map<String, String> table = table("reference/daemon-settings.md");
+        Map<String, String> table = table("Daemon");
         assertThat(table.keySet()).containsAll(REQUIRED.keySet());
         Map<String, String> written = new HashMap<>(REQUIRED);
         table.forEach((key, value) -> {
@@ -82,27 +79,10 @@ final class SettingsTablesTest {
     }
 
     @Test
-    void theBridgeKnowsTheKeysOfItsTable() throws IOException {
-        Map<String, String> table = table("deploy/storage-bridge.md");
-        Set<String> known = new HashSet<>(ServerConfig.KEYS);
-        known.addAll(OperationSettings.KEYS);
-        assertThat(table.keySet()).containsExactlyInAnyOrderElementsOf(known);
-        Map<String, String> written = new HashMap<>();
-        table.forEach((key, value) -> {
-            if (!value.isEmpty()) {
-                written.put(key, value);
-            }
-        });
-        assertThat(ServerConfig.parse(written, OperationSettings.KEYS))
-                .isEqualTo(ServerConfig.parse(Map.of(), Set.of()));
-        assertThat(OperationSettings.of(written)).isEqualTo(OperationSettings.DEFAULT);
-    }
-
-    @Test
     void defaultsOfAMirrorAreThoseOfTheCode() throws IOException, SettingsException {
         Map<String, String> required = Map.of("source.bootstrap.servers", "127.0.0.1:9092");
         Map<String, String> written = new HashMap<>(required);
-        table("reference/mirror-settings.md").forEach((key, value) -> {
+        table("Mirror").forEach((key, value) -> {
             if (!value.isEmpty()) {
                 written.put(key, value);
             }
@@ -111,9 +91,13 @@ final class SettingsTablesTest {
         assertThat(MirrorSettings.parse(written)).isEqualTo(MirrorSettings.parse(required));
     }
 
-    private static Map<String, String> table(String guide) throws IOException {
+    private static Map<String, String> table(String heading) throws IOException {
         Map<String, String> rows = new TreeMap<>();
-        for (String line : Files.readAllLines(DOCS.resolve(guide))) {
+        String section = Stream.of(Files.readString(PAGE).split("\n## ", -1))
+                .filter(text -> text.startsWith(heading + "\n"))
+                .findFirst()
+                .orElseThrow();
+        for (String line : section.lines().toList()) {
             Matcher row = ROW.matcher(line);
             if (row.find()) {
                 rows.put(row.group(1), row.group(2) == null ? "" : row.group(2));

@@ -16,7 +16,7 @@ final class RpoManualTest {
 
     @Test
     void anUninstallReleasesTheLimitsFirst() throws IOException {
-        assertThat(page("docs/runbooks/uninstall.md"))
+        assertThat(page("docs/start/install.md"))
                 .containsSubsequence("release all RPO limits", "this cluster enforces", "mirrorctl promote");
     }
 

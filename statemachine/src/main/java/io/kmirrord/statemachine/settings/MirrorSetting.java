@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Every setting of a mirror, in the order of the generated {@code docs/reference/mirror-settings.md}. */
+/** Every setting of a mirror, in the order of the generated {@code docs/reference/settings.md}. */
 public final class MirrorSetting {
     private static final int DAY_MS = 86_400_000;
 
@@ -63,13 +63,13 @@ public final class MirrorSetting {
             0,
             0,
             1L << 40,
-            "Maximum fetch throughput of the mirror, per daemon; `0` means no [limit](daemon.md#limits)");
+            "Maximum fetch throughput of the mirror, per daemon; `0` means no [limit](performance.md#catch-ups)");
     static final Setting<Long> FETCH_INTERVAL = TABLE.number(
             MirrorSettings.FETCH_INTERVAL,
             100,
             0,
             1_000,
-            "Interval between the [rounds](daemon.md#rounds) in which new records are replicated. It saves CPU time and adds"
+            "Interval between the [rounds](performance.md#replication-rounds) in which new records are replicated. It saves CPU time and adds"
                     + " to the RPO; `0` replicates immediately. Mirrors that were created before 0.5.0 default to `0`");
 
     static final Setting<Integer> REPLICATION_FACTOR = TABLE.integer(
@@ -86,7 +86,7 @@ public final class MirrorSetting {
                     Set.of(),
                     MirrorSettings::nodeIds,
                     "Comma-separated ids of destination nodes that do not delay starts, new topics and new partitions"
-                            + " [while they are down](daemon.md#destination-nodes-that-are-down)");
+                            + " [while they are down](mirrors.md#nodes-and-daemons-that-are-down)");
     static final Setting<Long> MAX_CUT_RECORDS = TABLE.number(
             "max.cut.records",
             100_000,
@@ -112,7 +112,7 @@ public final class MirrorSetting {
             "on.long.pause",
             OnLongPause.FAIL,
             "Action when a compacted topic was not replicated for so long that tombstones may have been"
-                    + " missed; see [Missed tombstones](retention.md#missed-tombstones)");
+                    + " missed; see [Missed tombstones](sync.md#missed-tombstones)");
     static final Setting<OnSourceDelete> ON_SOURCE_DELETE = TABLE.choice(
             "on.source.delete",
             OnSourceDelete.KEEP,
@@ -161,7 +161,7 @@ public final class MirrorSetting {
                     "groups.include",
                     ".*",
                     GroupSettings::list,
-                    "[Consumer groups](consumer-groups.md) whose offsets are synced: comma-separated group ids and"
+                    "[Consumer groups](sync.md#consumer-groups) whose offsets are synced: comma-separated group ids and"
                             + " RE2 patterns that match the whole id");
     static final Setting<List<String>> GROUPS_EXCLUDE = TABLE.list()
             .optional(
@@ -180,9 +180,9 @@ public final class MirrorSetting {
     static final Setting<Boolean> GROUPS_CONFIGS = TABLE.flag(
             "groups.configs.sync.enabled",
             true,
-            "Whether [group configs](consumer-groups.md#group-configs) are synced and compared");
-    static final Setting<Map<String, String>> TOPIC_CONFIG =
-            TABLE.prefixed("topic.config.", "Overrides the [topic config](topic-configs.md) KEY on the destination");
+            "Whether [group configs](sync.md#consumer-groups) are synced and compared");
+    static final Setting<Map<String, String>> TOPIC_CONFIG = TABLE.prefixed(
+            "topic.config.", "Overrides the [topic config](sync.md#topic-configs) KEY on the destination");
     static final Setting<Set<String>> TOPIC_PROPERTIES_EXCLUDE = TABLE.list()
             .optional(
                     "topic.properties.exclude",
@@ -200,7 +200,7 @@ public final class MirrorSetting {
     static final Setting<OnShrink> ON_SOURCE_SHRINK = TABLE.choice(
             "on.source.shrink",
             OnShrink.DELAY,
-            "Action when the source reduces its retention or [deletes many records](retention.md): `delay`"
+            "Action when the source reduces its retention or [deletes many records](sync.md#delayed-deletions): `delay`"
                     + " the change, `apply` it immediately, or `keep` the records");
     static final Setting<Long> SOURCE_SHRINK_DELAY = TABLE.number(
             "source.shrink.delay.ms",
@@ -210,23 +210,23 @@ public final class MirrorSetting {
             "How long such a change must persist on the source before `on.source.shrink=delay` applies it");
 
     static final Setting<Boolean> ACLS_ENABLED =
-            TABLE.flag("acls.sync.enabled", false, "Whether [ACLs](acls.md) are synced");
+            TABLE.flag("acls.sync.enabled", false, "Whether [ACLs](sync.md#acls) are synced");
     static final Setting<List<AclRule>> ACLS_INCLUDE = TABLE.list()
             .optional(
                     "acls.include",
                     List.of(),
                     AclRule::list,
-                    "ACLs to sync; by default, those of the mirror topics and their [applications](acls.md#applications)");
+                    "ACLs to sync; by default, those of the mirror topics and their [applications](sync.md#acls)");
     static final Setting<List<AclRule>> ACLS_EXCLUDE =
             TABLE.list().optional("acls.exclude", List.of(), AclRule::list, "ACLs to exclude from `acls.include`");
     static final Setting<AclSettings.Writes> ACLS_WRITE_SCOPE = TABLE.choice(
             AclSettings.WRITE_SCOPE,
             AclSettings.Writes.ALL,
-            "[Write permissions](acls.md#write-permissions) that are synced: `all` that are selected, or only those that cover no other topics than `mirrored` ones");
+            "[Write permissions](sync.md#rules) that are synced: `all` that are selected, or only those that cover no other topics than `mirrored` ones");
     static final Setting<Boolean> ACLS_WIDER_ACCESS = TABLE.flag(
             AclSettings.WIDER_ACCESS,
             false,
-            "Whether topics are mirrored although principals can [read them on the destination](acls.md#restrictions) whom the"
+            "Whether topics are mirrored although principals can [read them on the destination](sync.md#restrictions) whom the"
                     + " source denies. Set by `start --accept WIDER_ACCESS`");
     static final Setting<Long> ACLS_INTERVAL =
             TABLE.number("acls.sync.interval.ms", 60_000, 100, DAY_MS, "Interval between ACL syncs");
@@ -235,7 +235,7 @@ public final class MirrorSetting {
             "verify.interval",
             "never",
             VerifySettings::interval,
-            "Maximum age of a partition's last [verification](verify.md) before the next one starts"
+            "Maximum age of a partition's last [verification](health.md#comparing-the-clusters) before the next one starts"
                     + " automatically, such as `7d`");
     static final Setting<Long> VERIFY_BYTES_PER_SECOND = TABLE.number(
             "verify.bytes.per.second",

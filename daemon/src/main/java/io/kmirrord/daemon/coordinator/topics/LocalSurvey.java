@@ -194,7 +194,7 @@ final class LocalSurvey {
                     RefusalCode.UPLOADED_DATA,
                     "the records to truncate in " + NameList.of(uploaded).stored()
                             + " are in tiered storage, which Kafka cannot"
-                            + " truncate; select the other topics, and replicate these from scratch as in docs/deploy/tiered-storage.md");
+                            + " truncate; select the other topics, and replicate these from scratch as in docs/deploy/storage-bridge.md");
         }
     }
 

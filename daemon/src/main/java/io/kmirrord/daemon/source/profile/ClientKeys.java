@@ -102,6 +102,6 @@ final class ClientKeys {
                 + (key.endsWith(".class") || key.endsWith(".providers")
                         ? ": the daemon loads no class that a profile names"
                         : ", and is not ignored because it affects security")
-                + "; remove the line, or see docs/deploy/sources.md for the supported authentication methods";
+                + "; remove the line, or see docs/reference/settings.md for the supported authentication methods";
     }
 }

@@ -94,7 +94,7 @@ final class ClientProperties {
         } else if (key.startsWith("sasl.") && AWS_LIBRARY.matcher(value).lookingAt()) {
             problems.add("AWS's IAM library is not supported; for Amazon MSK, replace the sasl.* lines with "
                     + MECHANISM + "=OAUTHBEARER, " + OAuthKeys.AWS_REGION + " and " + OAuthKeys.AWS_FILE
-                    + "; see docs/deploy/hosted-sources.md");
+                    + "; see docs/deploy/sources.md");
         } else if (!PRINTABLE_KEY.matcher(key).matches()) {
             problems.add("a line does not start with a valid key (not shown, because it may be part of a secret); start"
                     + " comments with #, and end each continued line with a backslash as its last character");

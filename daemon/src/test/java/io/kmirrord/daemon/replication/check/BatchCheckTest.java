@@ -223,7 +223,7 @@ final class BatchCheckTest {
     }
 
     /**
-     * Rebuilds two markers from the fields of a published log dump of Confluent Server (docs/deploy/hosted-sources.md). The dump's
+     * Rebuilds two markers from the fields of a published log dump of Confluent Server (docs/deploy/sources.md). The dump's
      * checksums show that these are the bytes that the broker wrote.
      */
     @ParameterizedTest

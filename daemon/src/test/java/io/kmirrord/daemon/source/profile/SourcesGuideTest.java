@@ -36,7 +36,8 @@ final class SourcesGuideTest {
 
     @Test
     void theTableHasTheKeysOfTheCode() throws IOException {
-        Set<String> table = ROW.matcher(Files.readString(Path.of("..", "docs", "deploy", "sources.md")))
+        String page = Files.readString(Path.of("..", "docs", "reference", "settings.md"));
+        Set<String> table = ROW.matcher(page.substring(page.indexOf("## Source profile")))
                 .results()
                 .map(row -> row.group(1))
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -57,8 +58,8 @@ final class SourcesGuideTest {
     }
 
     @Test
-    void everyHostedSourceHasASampleThatIsAProfile() throws Exception {
-        String page = Files.readString(Path.of("..", "docs", "deploy", "hosted-sources.md"));
+    void everySampleIsAProfile() throws Exception {
+        String page = Files.readString(Path.of("..", "docs", "deploy", "sources.md"));
         ProfileFolder folder = new ProfileFolder(dir);
         CertificateAuthority authority = CertificateAuthority.create(dir.resolve("ca"));
         folder.secret("ca.pem", Files.readString(authority.trustPem()));
@@ -69,7 +70,7 @@ final class SourcesGuideTest {
                 .results()
                 .map(block -> block.group(1))
                 .toList();
-        assertThat(samples).hasSize(6);
+        assertThat(samples).hasSize(2);
         for (String sample : samples) {
             String source = sample.substring("# ".length(), sample.indexOf('\n'));
             assertThat(page).containsPattern("\\| " + source + " \\| (tested|from documentation)");
