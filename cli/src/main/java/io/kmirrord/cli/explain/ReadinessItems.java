@@ -90,7 +90,7 @@ final class ReadinessItems {
                 item(
                         Precaution.FAILBACK,
                         "the source has no state topic, or one of its running brokers has no working daemon and bridge, or a running bridge does not allow a mirrored topic",
-                        "install kmirrord on the source too, with a source profile for the destination. The item stays open until `mirrorctl --cluster DESTINATION plan switchover MIRROR --prepare` has created the source's state topic"),
+                        "install kmirrord on the source too, with a source profile for the destination. Its daemons then create their state topic"),
                 item(
                                 Precaution.SWITCHOVER,
                                 "a failback is impossible, the mirror has a prefix, stopped topics or more than 8,000 topics, or the source itself mirrors a topic",

@@ -2,9 +2,14 @@
 package io.kmirrord.cli.facts;
 
 import io.kmirrord.cli.io.Durations;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.RecordValue;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Heartbeats of the daemons. One that arrived while the command runs is judged by this host's clock; an older one only by comparing its
@@ -69,6 +74,23 @@ public record Heartbeats(
                     + Durations.text(ageMs) + " ago";
         }
         return heartbeat.bridgeLinked() ? "" : "the storage bridge of node " + node + " is not linked";
+    }
+
+    /** Returns a clause that names the topics which running bridges do not allow; empty if there are none. */
+    public Optional<String> notAllowed(Collection<String> topics) {
+        Set<String> rejected = new TreeSet<>();
+        Set<Integer> nodes = new TreeSet<>();
+        byNode.forEach((node, heartbeat) -> {
+            List<String> some = silentMs(node) == 0 ? heartbeat.bridge().rejected(topics) : List.of();
+            if (!some.isEmpty()) {
+                rejected.addAll(some);
+                nodes.add(node);
+            }
+        });
+        return Optional.of("the storage bridge's topics.allowed lacks "
+                        + NameList.of(rejected).stored()
+                        + (nodes.size() == 1 ? " on node " + nodes.iterator().next() : " on nodes " + nodes))
+                .filter(_ -> !nodes.isEmpty());
     }
 
     /** Returns for how long a node's daemon has been silent; 0 if it is reporting or has never reported. */

@@ -200,7 +200,7 @@ public final class PermissionCheck {
     }
 
     /** Adds the result of one daemon. */
-    void add(PermissionOutcome outcome) {
+    public void add(PermissionOutcome outcome) {
         untested.addAll(outcome.untested());
         if (source.servers.isEmpty()) {
             source.servers = outcome.sourceServers();

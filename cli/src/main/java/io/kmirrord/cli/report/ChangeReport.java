@@ -52,6 +52,8 @@ public record ChangeReport(
     /** Key among the details: the summary of {@link #recoveryPoint}. */
     private static final String RECOVERY_POINT = "recovery point";
 
+    private static final String PREPARED = "prepared";
+
     /** A guarantee that a move did not keep. It makes the result partial even if every partition is done. */
     public enum Shortfall {
         /** A promotion or switchover left something behind on the source, or that is unknown. */
@@ -217,6 +219,13 @@ public record ChangeReport(
                 new Layout(layout.lost(), layout.next(), layout.remedy(), layout.opened(), layout.folded(), name));
     }
 
+    /** Returns a preview as the result of {@code --prepare}, which can have written, and whose operator may plan no move. */
+    public ChangeReport asPreparation() {
+        return with(List.of(), Map.of(PREPARED, "the state topics of the source"))
+                .folding(List.of(PREPARED), "")
+                .withNext("");
+    }
+
     /** Returns a copy with a clause that states the loss in the text. */
     public ChangeReport withLost(String lost) {
         return withLayout(
@@ -266,6 +275,9 @@ public record ChangeReport(
         var text = verb + " " + name + ": ";
         if (shortfalls.containsKey(Shortfall.NOT_CONSISTENT)) {
             return text + "the result is not transactionally consistent";
+        }
+        if (details.containsKey(PREPARED)) {
+            return text + "the way back is prepared; no topic was moved";
         }
         return switch (phase) {
             case DRY_RUN -> text + (steps.isEmpty() ? "nothing to do" : "nothing written (--dry-run)");

@@ -5,6 +5,7 @@ import io.kmirrord.cli.operation.Change;
 import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.start.StartCauses;
 import io.kmirrord.cli.operation.start.StartRun;
 import io.kmirrord.cli.plan.StartRequestPlan;
 import io.kmirrord.cli.report.ChangeReport;
@@ -93,11 +94,12 @@ public record Start(
         return with(
                 call,
                 state,
-                (run, plan) -> mode.dryRun()
-                        ? run.preview(plan)
-                                .report("start")
-                                .with(List.of(), run.fromScratch(plan).details())
-                        : reminded(call, state, run.start(plan, List.of())));
+                (run, plan) -> new StartCauses(call, state.get(), plan)
+                        .around(() -> mode.dryRun()
+                                ? run.preview(plan)
+                                        .report("start")
+                                        .with(List.of(), run.fromScratch(plan).details())
+                                : reminded(call, state, run.start(plan, List.of()))));
     }
 
     private static ChangeReport reminded(Invocation call, LazyState state, ChangeReport started) {

@@ -51,7 +51,7 @@ public record Switchover(
             SHARED.reader(),
             Parameter.flag(
                             Field.PREPARE,
-                            "Create the state topics on the source if it has none, so that its daemons can be checked before the first switchover.")
+                            "Create the state topics on the source if its daemons have not done so, and propose no switchover.")
                     .commandLineOnly());
 
     public static final Syntax<Switchover> SYNTAX = SHARED.extend(

@@ -122,7 +122,7 @@ final class FirstSwitchoverTest {
                         -1)));
 
         for (String line : List.of("plan switchover west --prepare", "switchover west --yes")) {
-            assertThat(run(ExitCode.REFUSED, line)).contains("node 9 on west does not allow orders", "topics.allowed");
+            assertThat(run(ExitCode.REFUSED, line)).contains("topics.allowed lacks orders on node 9 of west");
         }
         assertThat(west.state.written())
                 .extracting(StateRecord::value)
@@ -135,7 +135,12 @@ final class FirstSwitchoverTest {
         Surveys.coordinate(west);
         west.brokers = Set.of(1);
         respond(west, true, "ok");
-        assertThat(run(ExitCode.OK, "plan switchover west --prepare")).doesNotContain("were not checked");
+        assertThat(run(ExitCode.OK, "plan switchover west --prepare"))
+                .contains("the way back is prepared; no topic was moved")
+                .doesNotContain("were not checked", "nothing written", "Next:");
+        west.restoreStateTopic();
+        assertThat(run(ExitCode.OK, "plan switchover west --prepare")).doesNotContain("nothing written", "Next:");
+        assertThat(run(ExitCode.OK, "plan switchover west")).contains("nothing written", "Next: to proceed");
         assertThat(west.state.written())
                 .extracting(StateRecord::value)
                 .anyMatch(DaemonRequest.CheckRequest.class::isInstance)

@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Closes the topics that another cluster has taken over with a failover (I31), and reopens them when that cluster mirrors them again.
- * Every daemon does it, so that none is indispensable; they write the same holds. It needs no state topic on this cluster.
+ * Every daemon does it, so that none is indispensable; they write the same holds. It needs no state topic on this cluster, and creates one for the way back.
  * Confined to its thread, except for the public methods.
  */
 public final class SourceCloser implements AutoCloseable {
@@ -81,7 +81,7 @@ public final class SourceCloser implements AutoCloseable {
     private long retriedNs = System.nanoTime();
 
     private List<HeldTopics> reported = List.of();
-    private boolean warnedOfState;
+    private @Nullable Long creationFailedNs;
     private @Nullable Local local;
     private volatile @Nullable Running running;
 
@@ -296,7 +296,7 @@ public final class SourceCloser implements AutoCloseable {
                 .toList();
         Running present = running;
         if (present == null) {
-            if (!found.isEmpty()
+            if (lastRead.values().stream().anyMatch(topics -> !topics.isEmpty())
                     || known.holds().values().stream()
                             .anyMatch(hold -> hold.isOfFailover() && hold.step() != Hold.Step.RELEASED)) {
                 createStateTopic();
@@ -307,22 +307,23 @@ public final class SourceCloser implements AutoCloseable {
         }
     }
 
-    /** Heartbeats make the closure visible (I19), and a cluster that has only been a source has no topic for them. */
+    /** Heartbeats show that this cluster can mirror its destination, and make a closure visible (I19). A source has no topic for them at first. */
     private void createStateTopic() {
-        if (Files.exists(topicMemory)) {
-            // A lost state topic is restored by the operator.
+        // A lost state topic is restored by the operator.
+        if (Files.exists(topicMemory)
+                || (creationFailedNs != null && System.nanoTime() - creationFailedNs < RETRY_REJECTED.toNanos())) {
             return;
         }
         try {
             Calls.await(
                     () -> StateClients.open(config.destination().state(), true).thenAccept(StateTopic::close));
         } catch (NoAnswerException e) {
-            if (!warnedOfState) {
+            if (creationFailedNs == null) {
                 LOG.warn(
-                        "cannot create the state topic, so `mirrorctl list` does not show the failover: {}",
+                        "another cluster mirrors this one, but the state topic for the way back cannot be created; retrying: {}",
                         e.getMessage());
             }
-            warnedOfState = true;
+            creationFailedNs = System.nanoTime();
         }
     }
 

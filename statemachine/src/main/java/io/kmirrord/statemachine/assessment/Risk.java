@@ -52,7 +52,7 @@ public enum Risk {
     ACLS_TOO_MANY(
             Status.OPEN,
             "applications would lack their ACLs, which are too many to list",
-            "select them with patterns in acls.include, and enable the sync, as acls.md describes"),
+            "select them with patterns in acls.include, and enable the sync, as docs/operate/sync.md describes"),
     NO_AUTHORIZER(
             Status.OPEN,
             "the destination has no authorizer, so every client could read and write",
@@ -77,11 +77,7 @@ public enum Risk {
     NO_SOURCE_STATE(
             Status.OPEN,
             "the source has no state topic, so it cannot mirror this cluster",
-            "once the source runs kmirrord, run `mirrorctl plan switchover MIRROR --prepare`"),
-    NO_SOURCE_STATE_WITH_PREFIX(
-            Status.OPEN,
-            "the source has no state topic, so it cannot mirror this cluster",
-            "once the source runs kmirrord, create the reverse mirror on it without starting it"),
+            "run kmirrord on the source, with a source profile for this cluster; its daemons create the topic within a minute, or log why they cannot. With close.after.failover=false or a release before 0.8.0, create the reverse mirror on the source without starting it"),
     SOURCE_DAEMONS_DOWN(
             Status.OPEN,
             "source brokers have no working daemon, so the source cannot mirror this cluster",

@@ -48,7 +48,7 @@ public enum Permission {
     CREATE_STATE(
             Operation.CREATE,
             Target.STATE_TOPIC,
-            new Use(DAEMON, SOURCE_CLOSURE, "reporting that it has closed itself"),
+            new Use(DAEMON, SOURCE_CLOSURE, "preparing the way back"),
             new Use(OPERATOR, BASIC, "the first `create`, and `state import`")),
     DELETE_STATE(
             Operation.DELETE,
@@ -74,7 +74,7 @@ public enum Permission {
     CREATE_PROGRESS(
             Operation.CREATE,
             Target.PROGRESS_TOPIC,
-            new Use(DAEMON, SOURCE_CLOSURE, "reporting that it has closed itself"),
+            new Use(DAEMON, SOURCE_CLOSURE, "preparing the way back"),
             new Use(OPERATOR, BASIC, "the first `create`, and `state import`")),
     WRITE_TRANSACTIONS(
             Operation.WRITE,

@@ -5,6 +5,7 @@ import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.failback.FailbackPlan;
+import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
@@ -40,6 +41,7 @@ public record FailbackRun(
     /** Carries out a plan of {@link ClusterPair#failback}, or previews it in a dry run. */
     public Report carryOut(FailbackPlan plan, FailbackPlan.Consent confirmed, Consent consent) {
         List<MoveFinding> findings = pair.requireUnblocked(plan.direction(), accepted);
+        pair.of(plan.direction().returned()).requireAllowed(plan.direction().topics(), CliError.NO_FAILBACK);
         if (plan.forecast().obstacles().values().stream().anyMatch(one -> one.kind() == Obstacle.Kind.UNKNOWN)) {
             // The usual reason why a truncation was not checked.
             pair.of(plan.direction().returned())
@@ -78,6 +80,8 @@ public record FailbackRun(
         if (failed.isPresent()) {
             return failed.get();
         }
+        // Before a first failback, the plan had no heartbeats to read.
+        cluster.requireAllowed(plan.direction().topics(), CliError.NO_FAILBACK);
         pair.requireSpace(plan, overwriteLocal);
         if (change.waits() && !confirmConsumers && !plan.consumersInTheWay().isEmpty()) {
             awaitConsumers(cluster, returned, plan);

@@ -79,6 +79,23 @@ public final class PairedCluster implements AutoCloseable {
         return state;
     }
 
+    /**
+     * Checks that the running bridges allow the topics that this cluster is to mirror. Without a state topic, they cannot report.
+     *
+     * @param error whose values are the mirror and a reason
+     */
+    public void requireAllowed(Collection<String> topics, CliError error) {
+        if (hasState()) {
+            change(call::heartbeats).notAllowed(topics).ifPresent(problem -> {
+                throw error.withRemedy(
+                        "add them to topics.allowed on every node of " + name()
+                                + ", upgrade a bridge before 0.8.0, and restart the nodes one at a time; or select the other topics with --topics",
+                        call.mirror(),
+                        problem + " of " + name());
+            });
+        }
+    }
+
     public List<MirrorSnapshot> mirrors() {
         return hasState() ? change(read -> read.readToEnd(view -> MirrorSnapshot.of(view, view.mirrors()))) : List.of();
     }

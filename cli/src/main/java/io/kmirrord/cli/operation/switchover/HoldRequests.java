@@ -16,7 +16,6 @@ import io.kmirrord.cli.operation.Quorum;
 import io.kmirrord.cli.operation.Requests;
 import io.kmirrord.cli.operation.failback.ClusterPair;
 import io.kmirrord.cli.operation.failback.PairedCluster;
-import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -95,26 +94,6 @@ public record HoldRequests(Invocation call, PairedCluster source) {
         } catch (FailedException e) {
             throw CliError.BAD_CLIENTS.with("these principals", String.valueOf(e.getMessage()));
         }
-    }
-
-    /**
-     * Checks that the running bridges of the source allow the topics, which the hold and the reverse mirror need.
-     *
-     * @throws CliException NO_SWITCHOVER
-     */
-    void requireAllowed(Collection<String> topics) {
-        Heartbeats heartbeats = source.change(call::heartbeats);
-        new TreeMap<>(heartbeats.byNode()).forEach((node, heartbeat) -> {
-            List<String> rejected = heartbeat.bridge().rejected(topics);
-            if (!rejected.isEmpty() && heartbeats.silentMs(node) == 0) {
-                throw CliError.NO_SWITCHOVER.withRemedy(
-                        "add them to topics.allowed on every node of " + source.name()
-                                + ", upgrade a bridge before 0.8.0, and restart the nodes one at a time; or select the other topics with --topics",
-                        call.mirror(),
-                        "the storage bridge of node " + node + " on " + source.name() + " does not allow "
-                                + Texts.some(rejected));
-            }
-        });
     }
 
     private Hold noHold() {

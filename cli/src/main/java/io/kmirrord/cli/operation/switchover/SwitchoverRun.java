@@ -105,7 +105,8 @@ public final class SwitchoverRun {
      * @param prepare whether to create the source's state topics, without which its daemons cannot be checked
      */
     public Report preview(boolean prepare) {
-        return permissions.preview(() -> checked(prepare));
+        Report report = permissions.preview(() -> checked(prepare));
+        return prepare && report instanceof ChangeReport plan ? plan.asPreparation() : report;
     }
 
     private Report checked(boolean prepare) {
@@ -126,7 +127,8 @@ public final class SwitchoverRun {
         checks.requireCoordinator();
         requireKeptUp();
         notes.add("the daemons of " + pair.peer().name()
-                + " were not checked, because it has no state topic yet; add --prepare to `mirrorctl plan switchover` to create it."
+                + " were not checked, because it has no state topic yet; they create it once they have a source profile for "
+                + pair.here().name() + ", and so does --prepare."
                 + " If it does not run kmirrord, use `mirrorctl promote "
                 + new MoveTarget(call.mirror(), patterns).arguments() + "`");
         SwitchoverPlan plan = plan(SourceHolds.NONE);
@@ -264,7 +266,7 @@ public final class SwitchoverRun {
         }
         // Only a new hold needs every daemon. After the commit, a dead one must not keep the destination closed.
         requests.read(Quorum.ALL, change.timeout());
-        requests.requireAllowed(plan.open().keySet());
+        pair.peer().requireAllowed(plan.open().keySet(), CliError.NO_SWITCHOVER);
         checks.requireCoordinator();
         Optional<Report> failed = pair.peer()
                 .change(source -> new Reversal(call.notingOn(pair.peer().name()), VERB, change, source, plan.reverse())

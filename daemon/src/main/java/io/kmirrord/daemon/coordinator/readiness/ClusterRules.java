@@ -43,10 +43,7 @@ record ClusterRules(Reads reads) {
     ReadinessItem failback() {
         Optional<SourceSite> site = reads.site();
         if (site.isEmpty()) {
-            return ReadinessItem.of(
-                    reads.facts.settings().topicNames().hasPrefix()
-                            ? Risk.NO_SOURCE_STATE_WITH_PREFIX
-                            : Risk.NO_SOURCE_STATE);
+            return ReadinessItem.of(Risk.NO_SOURCE_STATE);
         }
         List<String> down = reads.sourceMetadata().brokers().keySet().stream()
                 .filter(broker -> !isWorking(site.get().heartbeats().get(broker)))

@@ -165,7 +165,7 @@ record DiscoveryWrites(
         List<SourceTopic> all = new ArrayList<>(plan.start());
         all.removeIf(topic -> loops.containsKey(topic.name()));
         all.addAll(create);
-        StartAccess access = StartAccess.read(calls, facts, all, all);
+        StartAccess access = StartAccess.read(calls, facts, StartAccess.names(all), StartAccess.names(all));
         Map<String, Refusal> open = new HashMap<>(access.rejections());
         access.unknown()
                 .forEach((topic, why) ->

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.coordinator.topics;
 
 import static io.kmirrord.daemon.shard.Calls.await;
 
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.job.Refusal;
@@ -11,6 +12,8 @@ import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.settings.NameList;
+import io.kmirrord.statemachine.settings.Names;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.Releases;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,8 +50,7 @@ record StartAccess(Optional<TopicAccess> compared, Map<String, String> unknown, 
     }
 
     /** @param created those of {@code topics} that the destination lacks */
-    static StartAccess read(
-            MirrorCalls calls, MirrorFacts facts, Collection<SourceTopic> topics, Collection<SourceTopic> created) {
+    static StartAccess read(MirrorCalls calls, MirrorFacts facts, Set<String> topics, Set<String> created) {
         boolean accepted = AclSettings.acceptsWiderAccess(facts.definition().config());
         long nowMs = calls.nowMs();
         try {
@@ -56,19 +58,18 @@ record StartAccess(Optional<TopicAccess> compared, Map<String, String> unknown, 
             return topics.isEmpty()
                             || !await(() -> calls.parts().topic().read(view -> Releases.isUpgraded(view, nowMs)))
                     ? NONE
-                    : new StartAccess(
-                            TopicAccess.read(calls, facts, names(topics), names(created)), Map.of(), accepted);
+                    : new StartAccess(TopicAccess.read(calls, facts, topics, created), Map.of(), accepted);
         } catch (NoAnswerException e) {
             Map<String, String> unknown = new HashMap<>();
             created.stream()
                     .filter(_ -> !accepted)
-                    .forEach(topic -> unknown.put(
-                            topic.name(), "cannot tell who may read '" + topic.name() + "': " + e.getMessage()));
+                    .forEach(
+                            topic -> unknown.put(topic, "cannot tell who may read '" + topic + "': " + e.getMessage()));
             return new StartAccess(Optional.empty(), unknown, accepted);
         }
     }
 
-    private static Set<String> names(Collection<SourceTopic> topics) {
+    static Set<String> names(Collection<SourceTopic> topics) {
         return topics.stream().map(SourceTopic::name).collect(Collectors.toSet());
     }
 
@@ -82,7 +83,7 @@ record StartAccess(Optional<TopicAccess> compared, Map<String, String> unknown, 
     static StartAccess require(MirrorCalls calls, MirrorFacts facts, StartPlan plan, boolean consented, boolean ahead) {
         List<SourceTopic> all = new ArrayList<>(plan.start());
         all.addAll(plan.begun());
-        StartAccess access = read(calls, facts, all, plan.create());
+        StartAccess access = read(calls, facts, names(all), names(plan.create()));
         Map<String, Refusal> rejections = access.rejections();
         if (rejections.isEmpty() && !consented) {
             return access;
@@ -101,6 +102,27 @@ record StartAccess(Optional<TopicAccess> compared, Map<String, String> unknown, 
         throw new RefusedException(
                 RefusalCode.WIDER_ACCESS,
                 Objects.requireNonNull(rejections.get(first.getFirst())).text() + others);
+    }
+
+    /** Adds to another rejection that the named topics would also be more open than on the source. ACLs show that even for a hidden topic. */
+    static Refusal withWiderAccess(
+            Refusal first,
+            MirrorCalls calls,
+            MirrorFacts facts,
+            DaemonRequest.StartRequest request,
+            DestinationAccess.Described there) {
+        Set<String> named = (request.includes().isEmpty() ? facts.definition().includes() : request.includes())
+                .stream()
+                        .filter(topic -> first.text().contains("'" + topic + "'") && Names.isTopic(topic))
+                        .filter(topic -> !facts.own().containsKey(topic)
+                                && !there.topics().containsKey(topic))
+                        .collect(Collectors.toSet());
+        return request.acceptWiderAccess()
+                ? first
+                : read(calls, facts, named, named).rejections().values().stream()
+                        .findFirst()
+                        .map(wider -> first.advising(". Also, ", wider.text()))
+                        .orElse(first);
     }
 
     /** Returns whether the start is that of a failback or switchover, which also creates the topics that the active cluster has added. */

@@ -195,7 +195,7 @@ public final class StartJob {
                 unfit(there, request),
                 moved(start, source, there));
         if (decision.refusal() != null) {
-            throw new RefusedException(decision.refusal());
+            throw new RefusedException(StartAccess.withWiderAccess(decision.refusal(), calls, facts, request, there));
         }
         StartPlan plan = Objects.requireNonNull(decision.plan());
         CompletableFuture<Boolean> secured = StartAccess.mayHaveAcls(calls);

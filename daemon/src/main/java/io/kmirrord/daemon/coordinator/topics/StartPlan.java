@@ -164,7 +164,7 @@ record StartPlan(
     }
 
     private static Refusal nothing(StartScope scope, List<String> skipped, Map<String, Refusal> refused) {
-        if (!skipped.isEmpty()) {
+        if (refused.isEmpty() && !skipped.isEmpty()) {
             return new Refusal(
                     RefusalCode.SECOND_START,
                     Plural.of(skipped.size(), "matching topic was", "matching topics were") + " already started: "

@@ -335,7 +335,7 @@ final class ReadinessJobTest {
         source.fakeAcls().put(FakeAcls.read("orders", "User:app"));
         set(Map.of("topic.prefix", "west."));
         expect(Precaution.ACLS, Risk.ACLS_NOT_COMPARABLE);
-        expect(Precaution.FAILBACK, Risk.NO_SOURCE_STATE_WITH_PREFIX);
+        expect(Precaution.FAILBACK, Risk.NO_SOURCE_STATE);
     }
 
     @Test
