@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,14 @@ final class BridgeEffects {
     /** The timeout of each wait for replicas. A longer wait fails with an error that names them, and is retried. */
     private static final int WAIT_MS = 20_000;
 
+    /** Counts from a follower's last fetch, so that all partitions together wait only once for a frozen one. */
+    static final long SILENCE_MS = 20_000;
+
+    /** The longest that a wait for the high watermark holds one of the bridge's few {@code wait.threads} at a time. */
+    private static final int SLICE_MS = 50;
+
+    private static final long SILENT_POLL_MS = 1_000;
+
     /** A log of more batches than this holds records: stops leave few control batches, of 78 bytes at most. */
     private static final int MOST_CONTROL_BATCHES = 500;
 
@@ -46,14 +55,19 @@ final class BridgeEffects {
 
     private final BridgeClient bridge;
     private final BooleanSupplier upgraded;
+    private final Consumer<MirrorPartition> onSilence;
 
     /** For callers that write no mark, or that cannot know the other nodes' releases. */
     BridgeEffects(BridgeClient bridge) {
-        this(bridge, () -> true);
+        this(bridge, () -> true, _ -> {});
     }
 
-    /** @param upgraded whether every bridge of the cluster can read a mark without a max timestamp */
-    BridgeEffects(BridgeClient bridge, BooleanSupplier upgraded) {
+    /**
+     * @param upgraded whether every bridge of the cluster can read a mark without a max timestamp
+     * @param onSilence called, repeatedly, while a partition's high watermark waits only for silent followers
+     */
+    BridgeEffects(BridgeClient bridge, BooleanSupplier upgraded, Consumer<MirrorPartition> onSilence) {
+        this.onSilence = onSilence;
         this.bridge = bridge;
         this.upgraded = upgraded;
     }
@@ -185,10 +199,7 @@ final class BridgeEffects {
         return effect.exceptionallyCompose(problem -> {
             if (Problems.unwrap(problem) instanceof BridgeException rejected
                     && rejected.code() == ErrorCode.FENCED_LEADER_EPOCH) {
-                CompletableFuture<Event> later = new CompletableFuture<>();
-                CompletableFuture.delayedExecutor(WAIT_MS, TimeUnit.MILLISECONDS, Runnable::run)
-                        .execute(() -> later.completeExceptionally(problem));
-                return later;
+                return BridgeReads.after(WAIT_MS).thenCompose(_ -> CompletableFuture.failedFuture(problem));
             }
             return CompletableFuture.failedFuture(problem);
         });
@@ -220,8 +231,9 @@ final class BridgeEffects {
 
     CompletableFuture<Event> awaitBarrier(
             MirrorPartition partition, Effect.AwaitBarrier effect, Cancellation cancellation) {
-        return unlessSuperseded(whileFollowersTruncate(partition, cancellation, () -> await(partition, effect.id(), -1))
-                .thenApply(awaited -> new Event.BarrierReached(effect.id())));
+        return unlessSuperseded(
+                whileFollowersTruncate(partition, cancellation, () -> await(partition, effect.id(), -1, WAIT_MS))
+                        .thenApply(awaited -> new Event.BarrierReached(effect.id())));
     }
 
     /**
@@ -244,10 +256,50 @@ final class BridgeEffects {
                 .anyMatch(replica -> replica.inSync() && replica.logEndOffset() != log.logEndOffset());
     }
 
-    private CompletableFuture<Response.Awaited> await(MirrorPartition partition, EffectId id, long highWatermark) {
+    private CompletableFuture<Response.Awaited> await(
+            MirrorPartition partition, EffectId id, long highWatermark, int timeoutMs) {
         return bridge.send(
-                new Request.Await(partition.bridgeId(), id.leaderEpoch(), highWatermark, WAIT_MS),
+                new Request.Await(partition.bridgeId(), id.leaderEpoch(), highWatermark, timeoutMs),
                 Response.Awaited.class);
+    }
+
+    /**
+     * Waits for a high watermark. Kafka removes a hung follower only from the partitions in which it lags, so a wait for it must not keep
+     * other partitions from writing.
+     */
+    private CompletableFuture<Response.Awaited> await(MirrorPartition partition, EffectId id, long highWatermark) {
+        return poll(partition, id, highWatermark, SLICE_MS, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MS));
+    }
+
+    private CompletableFuture<Response.Awaited> poll(
+            MirrorPartition partition, EffectId id, long highWatermark, int timeoutMs, long deadlineNs) {
+        return await(partition, id, highWatermark, timeoutMs).exceptionallyCompose(problem -> {
+            if (!BridgeReads.isRejection(problem, ErrorCode.TIMEOUT) || System.nanoTime() - deadlineNs >= 0) {
+                return CompletableFuture.failedFuture(problem);
+            }
+            return describeLight(partition.bridgeId()).thenCompose(log -> {
+                if (!awaitsOnlySilence(log, highWatermark)) {
+                    return poll(partition, id, highWatermark, SLICE_MS, deadlineNs);
+                }
+                onSilence.accept(partition);
+                return BridgeReads.after(SILENT_POLL_MS)
+                        .thenCompose(_ -> poll(partition, id, highWatermark, 0, deadlineNs));
+            });
+        });
+    }
+
+    /** A follower that has not fetched from a new leader yet is not known to be hung. */
+    private static boolean awaitsOnlySilence(Response.PartitionDescription log, long highWatermark) {
+        List<Response.ReplicaState> awaited = log.replicas().stream()
+                .filter(replica -> replica.inSync() && replica.logEndOffset() < highWatermark)
+                .toList();
+        return !awaited.isEmpty()
+                && awaited.stream().allMatch(replica -> replica.lastFetchTimeMs() > 0 && isSilent(log, replica));
+    }
+
+    static boolean isSilent(Response.PartitionDescription log, Response.ReplicaState replica) {
+        // The first replica is the leader, with the broker's current time.
+        return Math.abs(log.replicas().getFirst().lastFetchTimeMs() - replica.lastFetchTimeMs()) >= SILENCE_MS;
     }
 
     CompletableFuture<Event> awaitHighWatermark(MirrorPartition partition, Effect.AwaitHighWatermark effect) {

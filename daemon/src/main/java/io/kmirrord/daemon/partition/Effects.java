@@ -28,8 +28,6 @@ final class Effects {
     private final TruncationPacer truncations;
     /** The raises by one that move partitions off Kafka's replica fetchers, which log and remove each rejected partition. */
     private final Turns fetcherChanges = new Turns(120, Duration.ofSeconds(30));
-    /** A follower flushes its leader epochs for each mark. With the short limit, a partition that is stuck holds up no other for long. */
-    private final Turns markWrites = new Turns(16, Duration.ofSeconds(1));
 
     private final SharedSteps shared = new SharedSteps();
     private final MarkEffects marks;
@@ -123,7 +121,7 @@ final class Effects {
     void withdraw(MirrorPartition partition) {
         truncations.withdraw(partition);
         fetcherChanges.withdraw(partition);
-        markWrites.withdraw(partition);
+        marks.withdraw(partition);
     }
 
     /** See {@link BridgeEffects#cleanerLimit}. */
@@ -205,7 +203,7 @@ final class Effects {
             case Effect.AbortOpen it ->
                 drills.beforeMarkers(partition, it)
                         .thenCompose(markers -> unlessOpen(local.abortOpen(partition, markers)));
-            case Effect.PutMark it -> unlessOpen(markWrites.send(partition, () -> marks.put(partition, it)));
+            case Effect.PutMark it -> unlessOpen(marks.put(partition, it));
             case Effect.FindMark it -> marks.find(partition, it);
             case Effect.AnnounceState _,
                     Effect.PersistState _,

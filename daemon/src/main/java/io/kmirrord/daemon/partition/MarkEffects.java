@@ -4,6 +4,7 @@ package io.kmirrord.daemon.partition;
 import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.daemon.source.BridgeReads;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Event;
@@ -13,7 +14,6 @@ import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,24 +32,38 @@ final class MarkEffects {
         RETRY
     }
 
+    /** A follower flushes its leader epochs for each mark (decision 0020). */
+    static final int AT_ONCE = 16;
+
+    private final Turns turns;
     private final BridgeClient bridge;
     private final BridgeEffects local;
     private final MarkPolicy policy;
     private final Duration patience;
     private final RepeatedCauses causes = new RepeatedCauses();
 
+    /** A mark's turn lasts a tenth of the patience at most, so a partition that is stuck holds up no other for long. */
     MarkEffects(BridgeClient bridge, MarkPolicy policy, Duration patience) {
+        this.turns = new Turns(AT_ONCE, patience.dividedBy(10));
         this.bridge = bridge;
-        this.local = new BridgeEffects(bridge, policy::isUpgraded);
+        this.local = new BridgeEffects(bridge, policy::isUpgraded, turns::pass);
         this.policy = policy;
         this.patience = patience;
     }
 
     CompletableFuture<Event> put(MirrorPartition partition, Effect.PutMark effect) {
         // Only a first partition can be that of a state log.
-        return effect.lmo() > 0 && omits(partition, effect, partition.id().partition() == 0)
-                ? put(partition, effect, System.nanoTime() + patience.toNanos())
-                : write(partition, effect);
+        return turns.send(
+                partition,
+                () -> effect.lmo() > 0
+                                && omits(partition, effect, partition.id().partition() == 0)
+                        ? put(partition, effect, System.nanoTime() + patience.toNanos())
+                        : write(partition, effect));
+    }
+
+    /** Cancels a partition's mark, unless it has been sent. */
+    void withdraw(MirrorPartition partition) {
+        turns.withdraw(partition);
     }
 
     private boolean omits(MirrorPartition partition, Effect.PutMark effect, boolean stateLog) {
@@ -141,9 +155,7 @@ final class MarkEffects {
                     "the ISR is below min.insync.replicas, or one of its replicas has not fetched at offset "
                             + effect.lmo()));
         }
-        return CompletableFuture.runAsync(
-                        () -> {}, CompletableFuture.delayedExecutor(POLL_MS, TimeUnit.MILLISECONDS, Runnable::run))
-                .thenCompose(due -> put(partition, effect, deadlineNs));
+        return BridgeReads.after(POLL_MS).thenCompose(due -> put(partition, effect, deadlineNs));
     }
 
     /** An offset that has expired holds no client's record either. */

@@ -39,9 +39,6 @@ final class TruncationPacer {
     /** The leader's time predicts the follower's, so a series ends once it has taken this long. */
     private static final Duration SERIES_TIME = Duration.ofMillis(250);
 
-    /** Counts from a follower's last fetch, so that all partitions together wait only once for a frozen one. */
-    static final long SILENCE_MS = 20_000;
-
     /** Lets the first partitions of a long failback replicate before the last ones are truncated. */
     private static final long MAX_WITHHOLD_MS = 15_000;
 
@@ -205,10 +202,10 @@ final class TruncationPacer {
 
     /** Kafka records no fetch from above the log end, so a follower that does not truncate becomes silent. */
     private static boolean isAheadOfAFollower(Response.PartitionDescription log) {
-        // The first replica is the leader, with the broker's current time.
+
         return log.replicas().stream()
                 .anyMatch(replica -> replica.inSync()
                         && replica.logEndOffset() > log.logEndOffset()
-                        && Math.abs(log.replicas().get(0).lastFetchTimeMs() - replica.lastFetchTimeMs()) < SILENCE_MS);
+                        && !BridgeEffects.isSilent(log, replica));
     }
 }

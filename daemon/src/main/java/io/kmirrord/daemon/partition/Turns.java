@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class Turns {
     private final Duration longest;
     private final Map<MirrorPartition, CompletableFuture<Void>> turns = new ConcurrentHashMap<>();
+    /** Completed to end the turn of a request in flight. */
+    private final Map<MirrorPartition, CompletableFuture<?>> inFlight = new ConcurrentHashMap<>();
+
     /** Oldest first. Guarded by this. */
     private final SequencedSet<Queued> queue = new LinkedHashSet<>();
     /** How many more requests may be in flight. Guarded by this. */
@@ -43,6 +46,11 @@ final class Turns {
         Optional.ofNullable(turns.remove(partition)).ifPresent(turn -> turn.cancel(false));
     }
 
+    /** Ends the turn of a partition's request in flight, if any, although the request continues. */
+    void pass(MirrorPartition partition) {
+        Optional.ofNullable(inFlight.get(partition)).ifPresent(counted -> counted.complete(null));
+    }
+
     /** Sends a request in its turn. A partition has one at a time. {@code send} must not block. */
     <T> CompletableFuture<T> send(MirrorPartition partition, Supplier<CompletableFuture<T>> send) {
         CompletableFuture<Void> turn = new CompletableFuture<>();
@@ -64,15 +72,17 @@ final class Turns {
     private void sendQueued() {
         for (Queued next = takeTurn(); next != null; next = takeTurn()) {
             turns.remove(next.partition(), next.turn());
+            MirrorPartition partition = next.partition();
+            CompletableFuture<?> counted = next.result().copy();
+            inFlight.put(partition, counted);
+            Futures.onEnd(counted, () -> inFlight.remove(partition, counted));
             next.turn().complete(null);
-            if (next.result().isDone()) {
+            if (counted.isDone()) {
                 // A callback would recurse once for each of thousands of requests that fail immediately.
                 endTurn();
             } else {
                 // A failure goes to the request's own caller.
-                var _ = next.result()
-                        .copy()
-                        .orTimeout(longest.toMillis(), TimeUnit.MILLISECONDS)
+                var _ = counted.orTimeout(longest.toMillis(), TimeUnit.MILLISECONDS)
                         .whenComplete((response, problem) -> {
                             endTurn();
                             sendQueued();

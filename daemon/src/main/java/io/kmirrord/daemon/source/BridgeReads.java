@@ -29,12 +29,14 @@ public final class BridgeReads {
         return request.get()
                 .exceptionallyCompose(problem ->
                         isRejection(problem, ErrorCode.OVERLOADED) && backoffMs <= LAST_BACKOFF_MS
-                                ? CompletableFuture.runAsync(
-                                                () -> {},
-                                                CompletableFuture.delayedExecutor(
-                                                        backoffMs, TimeUnit.MILLISECONDS, Runnable::run))
-                                        .thenCompose(waited -> retried(request, 2 * backoffMs))
+                                ? after(backoffMs).thenCompose(waited -> retried(request, 2 * backoffMs))
                                 : CompletableFuture.failedFuture(problem));
+    }
+
+    /** Completes after a delay in milliseconds, on a shared timer thread: a dependent action must not block. */
+    public static CompletableFuture<Void> after(long delayMs) {
+        return CompletableFuture.runAsync(
+                () -> {}, CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS, Runnable::run));
     }
 
     /** Sends DESCRIBE_LIGHT. */

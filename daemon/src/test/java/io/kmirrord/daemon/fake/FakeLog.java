@@ -21,6 +21,8 @@ public final class FakeLog {
     /** How far the high watermark lags behind the end. */
     private long lag;
 
+    private List<Response.ReplicaState> replicas = List.of();
+
     /** Returns the appended bytes. */
     public byte[] bytes() {
         return bytes.toByteArray();
@@ -41,6 +43,11 @@ public final class FakeLog {
 
     public void lag(long offsets) {
         lag = offsets;
+    }
+
+    /** Sets the replicas that are reported, the leader first. */
+    public void replicas(Response.ReplicaState... now) {
+        replicas = List.of(now);
     }
 
     /** Sets the leader epoch that is reported. */
@@ -122,7 +129,7 @@ public final class FakeLog {
                 end - lag,
                 end - lag,
                 List.of(),
-                List.of(),
+                replicas,
                 -1,
                 1,
                 1,

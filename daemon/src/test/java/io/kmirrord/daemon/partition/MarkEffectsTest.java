@@ -7,6 +7,7 @@ import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.bridge.wire.Response.ReplicaState;
 import io.kmirrord.daemon.fake.FakeBatch;
 import io.kmirrord.daemon.fake.FakeBridge;
 import io.kmirrord.statemachine.Effect;
@@ -24,15 +25,21 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class MarkEffectsTest {
     private static final long LMO = 60;
     private static final long OMITTED = LMO - 1;
+    private static final long NOW_MS = 1_000_000;
+    private static final ReplicaState SILENT = new ReplicaState(3, LMO, NOW_MS - BridgeEffects.SILENCE_MS, true);
     private static final int ATTRIBUTES = 21;
     private static final int PRODUCER_ID = 43;
     private static final EffectId ID = new EffectId(1, 1 << 20, 7);
@@ -166,6 +173,56 @@ final class MarkEffectsTest {
                     assertThat(marks.find(PARTITION, new Effect.FindMark(ID, LMO)))
                             .isCompletedWithValue(new Event.MarkPut(ID, mark));
                 });
+    }
+
+    @Test
+    void marksThatAwaitOnlyASilentFollowerHoldNeitherATurnNorAThread() {
+        List<CompletableFuture<Event>> results = markHundred(new ReplicaState(2, LMO + 1, NOW_MS, true), SILENT);
+        assertThat(bridge.requests(Request.ResetMark.class)).hasSize(100);
+        assertThat(results).as("each high watermark is still awaited").noneMatch(CompletableFuture::isDone);
+
+        bridge.rule(_ -> null);
+        CompletableFuture.allOf(results.toArray(CompletableFuture[]::new)).join();
+        assertThat(bridge.requests(Request.ResetMark.class)).hasSize(100);
+        assertThat(bridge.requests(Request.Await.class))
+                .filteredOn(await -> await.timeoutMs() > 0)
+                .hasSize(100);
+    }
+
+    @Test
+    void aFollowerThatFetchesKeepsTheLimitBesideASilentOne() {
+        markHundred(new ReplicaState(2, LMO, NOW_MS - 1, true), SILENT);
+        assertThat(bridge.requests(Request.ResetMark.class)).hasSize(MarkEffects.AT_ONCE);
+    }
+
+    @Test
+    void aFollowerThatHasNotFetchedFromANewLeaderKeepsTheLimit() {
+        markHundred(new ReplicaState(2, -1, 0, true), SILENT);
+        assertThat(bridge.requests(Request.ResetMark.class)).hasSize(MarkEffects.AT_ONCE);
+    }
+
+    /** No turn expires. The first wait of a partition times out, and a later one that holds a thread does not end. */
+    private List<CompletableFuture<Event>> markHundred(ReplicaState second, ReplicaState third) {
+        Set<Object> waited = new HashSet<>();
+        bridge.rule(request -> switch (request) {
+            case Request.Await await
+            when waited.add(await.partition()) || await.timeoutMs() == 0 ->
+                new BridgeException(ErrorCode.TIMEOUT, "timed out");
+            case Request.Await _ -> new CompletableFuture<>();
+            case Request.Read _ -> new Response.Records(LMO, LMO, lastBatch);
+            default -> null;
+        });
+        MarkEffects patient = new MarkEffects(bridge, policy, Duration.ofDays(1));
+        return IntStream.rangeClosed(1, 100)
+                .mapToObj(number -> {
+                    MirrorPartition partition =
+                            new MirrorPartition(new PartitionId("west", new UUID(1, 2), number), "orders");
+                    bridge.log(partition.bridgeId()).end(LMO);
+                    bridge.log(partition.bridgeId())
+                            .replicas(new ReplicaState(1, LMO + 1, NOW_MS, true), second, third);
+                    return patient.put(partition, new Effect.PutMark(ID, LMO, 0));
+                })
+                .toList();
     }
 
     @Test

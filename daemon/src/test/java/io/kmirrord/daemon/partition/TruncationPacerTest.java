@@ -166,8 +166,8 @@ final class TruncationPacerTest {
         return Stream.of(
                 TRUNCATED,
                 new ReplicaState(2, 8, NOW_MS, false),
-                new ReplicaState(2, 8, NOW_MS - TruncationPacer.SILENCE_MS, true),
-                new ReplicaState(2, 8, NOW_MS + TruncationPacer.SILENCE_MS, true));
+                new ReplicaState(2, 8, NOW_MS - BridgeEffects.SILENCE_MS, true),
+                new ReplicaState(2, 8, NOW_MS + BridgeEffects.SILENCE_MS, true));
     }
 
     @ParameterizedTest
