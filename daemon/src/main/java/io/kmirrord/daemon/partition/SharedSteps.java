@@ -3,14 +3,13 @@ package io.kmirrord.daemon.partition;
 
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.PartitionState;
+import io.kmirrord.statemachine.PreparingJob;
 import io.kmirrord.statemachine.Touch;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +26,8 @@ final class SharedSteps {
     /** After this time without any progress, the missing partitions are slow or stuck. They are not awaited until their next step. */
     static final Duration STALLED = Duration.ofMillis(1_500);
 
-    static final Duration LONGEST = Duration.ofSeconds(3);
+    /** Bounds the wait if partitions keep joining. Far above what a step of thousands of partitions takes on slow cores. */
+    static final Duration LONGEST = Duration.ofSeconds(30);
 
     private final LongSupplier nanos;
     private final Executor nextTick;
@@ -47,7 +47,7 @@ final class SharedSteps {
     }
 
     private static final class Group {
-        final Set<MirrorPartition> starting = new HashSet<>();
+        final Map<MirrorPartition, PreparingJob> starting = new HashMap<>();
         final Map<MirrorPartition, CompletableFuture<Void>> waiting = new LinkedHashMap<>();
         long progressNanos;
         long waitingSinceNanos;
@@ -56,7 +56,7 @@ final class SharedSteps {
         boolean isDue(long nowNanos) {
             long quietNanos = nowNanos - progressNanos;
             if (quietNanos >= STALLED.toNanos() && !waiting.isEmpty()) {
-                starting.retainAll(waiting.keySet());
+                starting.keySet().retainAll(waiting.keySet());
             }
             return (waiting.size() == starting.size() && quietNanos >= TICK.toNanos())
                     || nowNanos - waitingSinceNanos >= LONGEST.toNanos();
@@ -70,23 +70,24 @@ final class SharedSteps {
     void moved(MirrorPartition partition, PartitionState state) {
         if (state instanceof PartitionState.Preparing preparing
                 && preparing.core().memory().touch() != Touch.MIRRORED) {
-            join(partition);
+            join(partition, preparing.job());
         } else if (!(state instanceof PartitionState.Mirroring)) {
             leave(partition);
         }
     }
 
-    /** Adds a starting partition, or records its progress. */
-    synchronized void join(MirrorPartition partition) {
+    /** Adds a starting partition, or records its progress. An event that leaves it in the same job is no progress. */
+    synchronized void join(MirrorPartition partition, PreparingJob job) {
         Group group = groups.computeIfAbsent(partition.id().mirror(), mirror -> new Group());
-        group.starting.add(partition);
-        group.progressNanos = nanos.getAsLong();
+        if (!job.equals(group.starting.put(partition, job))) {
+            group.progressNanos = nanos.getAsLong();
+        }
     }
 
     /** Ends the partition's wait, if any. The others no longer wait for it. */
     synchronized void leave(MirrorPartition partition) {
         Group group = groups.get(partition.id().mirror());
-        if (group == null || !group.starting.remove(partition)) {
+        if (group == null || group.starting.remove(partition) == null) {
             return;
         }
         CompletableFuture<Void> turn = group.waiting.remove(partition);
@@ -108,7 +109,7 @@ final class SharedSteps {
             leave(partition);
         }
         Group group = groups.get(partition.id().mirror());
-        if (group == null || !group.starting.contains(partition) || !first || !isShared(effect)) {
+        if (group == null || !group.starting.containsKey(partition) || !first || !isShared(effect)) {
             return CompletableFuture.completedFuture(null);
         }
         if (group.waiting.isEmpty()) {

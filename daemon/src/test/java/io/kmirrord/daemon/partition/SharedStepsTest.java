@@ -7,17 +7,23 @@ import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.FencePhase;
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.PreparingJob;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class SharedStepsTest {
     private static final EffectId ID = new EffectId(1, 1, 1);
     private static final Effect WRITE = new Effect.PutFence(ID, FencePhase.PREPARING, false);
+    private static final PreparingJob JOB = new PreparingJob.CheckingSource();
     private static final MirrorPartition FIRST = partition("west", 0);
     private static final MirrorPartition SECOND = partition("west", 1);
 
@@ -31,8 +37,8 @@ final class SharedStepsTest {
 
     @BeforeEach
     void start() {
-        steps.join(FIRST);
-        steps.join(SECOND);
+        steps.join(FIRST, JOB);
+        steps.join(SECOND, JOB);
     }
 
     private void pass(Duration time) {
@@ -64,11 +70,36 @@ final class SharedStepsTest {
         pass(SharedSteps.STALLED);
         assertThat(first).isCompleted();
 
-        steps.join(FIRST);
+        steps.join(FIRST, JOB);
         CompletableFuture<Void> next = steps.before(FIRST, WRITE, true);
         pass(SharedSteps.TICK);
 
         assertThat(next).isCompleted();
+    }
+
+    @Test
+    void eventsWithoutProgressDoNotExtendTheWait() {
+        CompletableFuture<Void> first = steps.before(FIRST, WRITE, true);
+        for (long left = SharedSteps.STALLED.dividedBy(SharedSteps.TICK); left > 0; left--) {
+            steps.join(SECOND, JOB);
+            pass(SharedSteps.TICK);
+        }
+        assertThat(first).isCompleted();
+    }
+
+    @Test
+    void slowPartitionsShareOneWriteWhileTheyProgress() {
+        List<MirrorPartition> all = IntStream.range(0, 1_000)
+                .mapToObj(number -> partition("west", number))
+                .toList();
+        all.forEach(partition -> steps.join(partition, JOB));
+        Set<Long> writes = new HashSet<>();
+        for (MirrorPartition partition : all) {
+            steps.join(partition, new PreparingJob.RaisingEpoch(1));
+            var _ = steps.before(partition, WRITE, true).thenRun(() -> writes.add(nanos));
+            pass(SharedSteps.TICK);
+        }
+        assertThat(writes).hasSize(1);
     }
 
     @Test
@@ -77,7 +108,7 @@ final class SharedStepsTest {
 
         for (long left = SharedSteps.LONGEST.dividedBy(SharedSteps.TICK); left > 0; left--) {
             assertThat(first).isNotDone();
-            steps.join(SECOND);
+            steps.join(SECOND, new PreparingJob.RaisingEpoch((int) left));
             pass(SharedSteps.TICK);
         }
 
@@ -99,7 +130,7 @@ final class SharedStepsTest {
     @Test
     void anotherMirrorIsNotAwaited() {
         MirrorPartition other = partition("north", 0);
-        steps.join(other);
+        steps.join(other, JOB);
         CompletableFuture<Void> first = steps.before(FIRST, WRITE, true);
         CompletableFuture<Void> alone = steps.before(other, WRITE, true);
 
