@@ -20,12 +20,18 @@ import io.kmirrord.protocol.net.Futures;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.ConfigSettings;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -35,6 +41,9 @@ import org.jspecify.annotations.Nullable;
 final class Connections implements AutoCloseable {
     private static final String POLICY = "cleanup.policy";
 
+    /** The ISR of an older lookup may no longer be true. */
+    private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final SourceConnection source;
     private final SourceAdmin admin;
     private final SourceCompaction compaction;
@@ -43,6 +52,8 @@ final class Connections implements AutoCloseable {
     private final FetchOptions options;
     private final Map<Integer, BrokerReader> sourceReaders = new HashMap<>();
     private final Map<Integer, BrokerReader> readers = new HashMap<>();
+    private final Map<Role, Map<TopicPartition, Found>> foundAhead = new EnumMap<>(Role.class);
+    private List<TopicPartition> upcoming = List.of();
 
     /**
      * Connects to nothing yet.
@@ -66,7 +77,12 @@ final class Connections implements AutoCloseable {
     }
 
     /** A partition in one of the two clusters. */
-    record Found(TopicIdPartition partition, ClusterMetadata.Partition metadata, long highWatermark) {}
+    record Found(TopicIdPartition partition, ClusterMetadata.Partition metadata, long highWatermark, long atNanos) {}
+
+    /** Names the partitions that follow, so that small ones share their lookups. */
+    void expect(List<TopicPartition> partitions) {
+        upcoming = partitions;
+    }
 
     Found atSource(TopicPartition partition) throws InterruptedException {
         return find(source.client(), Role.MIRROR, partition);
@@ -77,21 +93,49 @@ final class Connections implements AutoCloseable {
     }
 
     private Found find(WireClient client, Role role, TopicPartition partition) throws InterruptedException {
-        ClusterMetadata.Topic topic =
-                await(client.metadata(TopicSelection.names(partition.topic()))).topic(partition.topic());
+        Map<TopicPartition, Found> ahead = foundAhead.computeIfAbsent(role, _ -> new HashMap<>());
+        Found known = ahead.remove(partition);
+        long nowNanos = System.nanoTime();
+        if (known != null && nowNanos - known.atNanos() < FRESH_NANOS) {
+            return known;
+        }
+        Set<TopicPartition> wanted = Stream.concat(Stream.of(partition), upcoming.stream())
+                .filter(one -> refusal(one.topic()) == null)
+                .collect(Collectors.toSet());
+        ClusterMetadata response = await(client.metadata(new TopicSelection.Names(
+                wanted.stream().map(TopicPartition::topic).collect(Collectors.toSet()))));
+        ClusterMetadata.Topic topic = response.topic(partition.topic());
         if (topic == null || topic.error() != Errors.NONE) {
             throw answered(topic == null ? Errors.UNKNOWN_TOPIC_OR_PARTITION : topic.error(), role, partition);
         }
-        ClusterMetadata.Partition metadata = topic.partitions().stream()
+        int leader = topic.partitions().stream()
                 .filter(one -> one.partition() == partition.partition())
                 .findFirst()
-                .orElseThrow(() -> answered(Errors.UNKNOWN_TOPIC_OR_PARTITION, role, partition));
-        ListedOffset end = Objects.requireNonNull(await(client.listOffsets(Map.of(partition, OffsetSpec.latest())))
-                .get(partition));
-        if (end.error() != Errors.NONE) {
-            throw answered(end.error(), role, partition);
+                .orElseThrow(() -> answered(Errors.UNKNOWN_TOPIC_OR_PARTITION, role, partition))
+                .leaderId();
+        // Only those of the same leader, because a lookup waits for one that is down.
+        Map<TopicPartition, LongFunction<Found>> led = new HashMap<>();
+        for (ClusterMetadata.Topic other : response.topics()) {
+            for (ClusterMetadata.Partition one : other.partitions()) {
+                TopicPartition name = new TopicPartition(other.name(), one.partition());
+                if (one.leaderId() == leader && wanted.contains(name)) {
+                    led.put(name, end -> new Found(new TopicIdPartition(other.id(), name), one, end, nowNanos));
+                }
+            }
         }
-        return new Found(new TopicIdPartition(topic.id(), partition), metadata, end.offset());
+        Map<TopicPartition, ListedOffset> ends = await(client.listOffsets(
+                led.keySet().stream().collect(Collectors.toMap(name -> name, _ -> OffsetSpec.latest()))));
+        led.forEach((name, at) -> {
+            ListedOffset end = Objects.requireNonNull(ends.get(name));
+            if (end.error() == Errors.NONE) {
+                ahead.put(name, at.apply(end.offset()));
+            }
+        });
+        Found found = ahead.remove(partition);
+        if (found == null) {
+            throw answered(Objects.requireNonNull(ends.get(partition)).error(), role, partition);
+        }
+        return found;
     }
 
     private WireException answered(Errors error, Role role, TopicPartition partition) {

@@ -31,6 +31,7 @@ import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +50,9 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
     private static final Duration ROUND = Duration.ofMinutes(1);
     /** The number of consecutive partitions that may fail to be compared before the mirror must wait for the next round. */
     private static final int MOST_FAILURES = 2;
+
+    private static final int LOOKED_UP_TOGETHER = 200;
+
     /** The replication lag up to which a suspect partition is verified automatically. */
     private static final Duration CAUGHT_UP = Duration.ofSeconds(10);
 
@@ -175,7 +179,13 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
             return;
         }
         try (Connections connections = parts.connector().open(mirror, definition.get())) {
-            for (VerifyPlan.Due one : due) {
+            List<TopicPartition> names = due.stream()
+                    .map(one -> new TopicPartition(
+                            one.partition().topic(), one.partition().id().partition()))
+                    .toList();
+            for (int next = 0; next < due.size(); next++) {
+                VerifyPlan.Due one = due.get(next);
+                connections.expect(names.subList(next, Math.min(names.size(), next + LOOKED_UP_TOGETHER)));
                 boolean compared = new PartitionCheck(parts, connections, results, rate, spills, one, endNanos).run();
                 failures = compared ? 0 : failures + 1;
                 if (failures >= MOST_FAILURES || System.nanoTime() - endNanos > 0) {
