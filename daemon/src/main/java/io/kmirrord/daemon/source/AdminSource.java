@@ -42,6 +42,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeProducersResult;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,7 +65,8 @@ public final class AdminSource implements SourceAdmin {
     private final ClusterGroups shareGroups = new AdminGroups(GroupType.SHARE, Role.MIRROR, this::made);
     private final SourceAcls acls;
     private final LongSupplier timeouts;
-    private final ClusterConfigs configs = new SourceValues(new AdminConfigs(this::made));
+    private final ClusterConfigs configs =
+            new SourceValues(new AdminConfigs(this::made, ConfigResource.Type.TOPIC, false));
     private final ClusterAccounts accounts;
     private final ExecutorService io = Executors.newSingleThreadExecutor(task -> Threads.daemon("kmirrord-io-1", task));
     /** Confined to the thread of {@link #io}. */

@@ -34,8 +34,9 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  *
  * @param admin created or supplied for each request; not closed here
  * @param type of the resources
+ * @param overridden whether to read the defaults that a resource overrides, which almost doubles each response; otherwise they are empty
  */
-public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin, ConfigResource.Type type)
+public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin, ConfigResource.Type type, boolean overridden)
         implements ClusterConfigs {
     private static final int AT_ONCE = 200;
     private static final Set<ConfigEntry.ConfigSource> OWN =
@@ -43,7 +44,7 @@ public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin, ConfigResou
 
     /** For topics. */
     public AdminConfigs(Supplier<CompletableFuture<Admin>> admin) {
-        this(admin, ConfigResource.Type.TOPIC);
+        this(admin, ConfigResource.Type.TOPIC, true);
     }
 
     @Override
@@ -114,7 +115,7 @@ public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin, ConfigResou
 
     private CompletableFuture<Map<String, ConfigAnswer>> describe(Admin admin, List<String> topics) {
         Map<ConfigResource, KafkaFuture<Config>> requested = admin.describeConfigs(
-                        resources(topics), new DescribeConfigsOptions().includeSynonyms(true))
+                        resources(topics), new DescribeConfigsOptions().includeSynonyms(overridden))
                 .values();
         return answers(
                 requested,

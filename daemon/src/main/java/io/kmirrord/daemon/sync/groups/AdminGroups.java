@@ -367,7 +367,7 @@ public final class AdminGroups implements ClusterGroups {
 
     @Override
     public ClusterConfigs configs() {
-        return new AdminConfigs(admin, ConfigResource.Type.GROUP);
+        return new AdminConfigs(admin, ConfigResource.Type.GROUP, true);
     }
 
     @Override
