@@ -133,6 +133,7 @@ final class RunningDaemon implements AutoCloseable {
                         sources,
                         coordination.starts(),
                         new DaemonPermissions(config.destination().state(), new KafkaAuthorizer()),
+                        engine::unlessLost,
                         System::currentTimeMillis)
                 .start(requests);
         HoldService.start(requests, coordination.controller(), config.runtime().backoff(), System::currentTimeMillis);

@@ -35,4 +35,11 @@ public interface Destinations {
 
     /** Returns what tests the caller's permissions on a cluster. */
     Authorizer authorizer();
+
+    /**
+     * Spares a command the timeout of another cluster that is down. Blocks for about a second at most.
+     *
+     * @throws io.kmirrord.cli.io.CliException UNREACHABLE if the cluster refuses connections
+     */
+    default void requireListening(StateTopicConfig config) {}
 }

@@ -50,6 +50,15 @@ public record KafkaDestinations(Consumer<String> notes) implements Destinations 
         return new KafkaAuthorizer();
     }
 
+    @Override
+    public void requireListening(StateTopicConfig config) {
+        try {
+            ConnectionCheck.requireListening(config);
+        } catch (StateTopicException e) {
+            throw ClientErrors.of(e);
+        }
+    }
+
     private Destination open(Supplier<CompletableFuture<StateTopic>> open, StateTopicConfig config, Clock clock) {
         var opened = new ArrayDeque<AutoCloseable>();
         try {

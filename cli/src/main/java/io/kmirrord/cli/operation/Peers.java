@@ -111,6 +111,7 @@ public final class Peers {
 
     private static Endpoint identified(Invocation call, String name, String clusterId) {
         Endpoint peer = call.cluster().peer(name);
+        call.destinations().requireListening(peer.config());
         try (TopicLookup lookup = call.destinations().topics(peer.config())) {
             if (!lookup.clusterId().equals(clusterId)) {
                 throw new FailedException(name + " has another cluster id");

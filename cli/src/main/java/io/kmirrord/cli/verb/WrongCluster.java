@@ -134,6 +134,11 @@ final class WrongCluster implements Destinations {
     }
 
     @Override
+    public void requireListening(StateTopicConfig config) {
+        call.destinations().requireListening(config);
+    }
+
+    @Override
     public Authorizer authorizer() {
         return call.destinations().authorizer();
     }

@@ -88,16 +88,19 @@ final class SourceCheck {
      *
      * @param clusterId of the source that the mirror was started with, null before its first start
      * @param running the topics that the mirror replicates, which the source hides if a permission was revoked
+     * @param notLost fails if the source is known to be lost
      * @param passed runs if nothing failed, while the connection is open
      */
     Findings run(
             String mirror,
             @Nullable String clusterId,
             Set<String> running,
+            CompletableFuture<?> notLost,
             BiConsumer<SourceListing, SourceAdmin> passed) {
         selectedTopics.addAll(running);
         Optional<SourceProfile> connected = Optional.empty();
         try (SourceConnection connection = sources.open(mirror, settings.source(), clusterId)) {
+            await(notLost);
             connection.retryAuthentication();
             ClusterMetadata answer = await(connection.client().metadata(TopicSelection.all()));
             connected = Optional.of(connection.profile());

@@ -18,8 +18,10 @@ import io.kmirrord.statetopic.BadPatternException;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +31,15 @@ import org.slf4j.LoggerFactory;
 /**
  * Serves requests to check a source from this host, one after the other, on a thread of its own.
  *
+ * @param unlessLost fails if the source of a mirror is known to be lost
  * @param nowMs wall clock
  */
-public record SourceChecks(SourceClients sources, Starts starts, DaemonPermissions permissions, LongSupplier nowMs) {
+public record SourceChecks(
+        SourceClients sources,
+        Starts starts,
+        DaemonPermissions permissions,
+        Function<String, CompletableFuture<?>> unlessLost,
+        LongSupplier nowMs) {
     private static final Logger LOG = LoggerFactory.getLogger(SourceChecks.class);
     private static final String UNWRITTEN = "mirror {}: failed to write the outcome of a check: {}";
 
@@ -53,7 +61,16 @@ public record SourceChecks(SourceClients sources, Starts starts, DaemonPermissio
                     .filter(topic -> topic.state() != Desired.STOPPED)
                     .map(StateView.DesiredTopic::topic)
                     .collect(Collectors.toSet());
-            return () -> Optional.of(answer(key, request, clusterId, running));
+            // A request can name another source than the mirror has.
+            boolean own = view.mirror(key.mirror())
+                    .filter(mirror -> mirror.config().equals(request.config()))
+                    .isPresent();
+            return () -> Optional.of(answer(
+                    key,
+                    request,
+                    clusterId,
+                    running,
+                    own ? unlessLost.apply(key.mirror()) : CompletableFuture.completedFuture(null)));
         });
     }
 
@@ -61,9 +78,10 @@ public record SourceChecks(SourceClients sources, Starts starts, DaemonPermissio
             RecordKey.Request key,
             DaemonRequest.CheckRequest request,
             @Nullable String clusterId,
-            Set<String> running) {
+            Set<String> running,
+            CompletableFuture<?> notLost) {
         AtomicReference<CheckOutcome.Start> start = new AtomicReference<>();
-        Findings findings = check(key.mirror(), request, clusterId, running, (listing, admin) -> {
+        Findings findings = check(key.mirror(), request, clusterId, running, notLost, (listing, admin) -> {
             if (request.start()) {
                 start.set(starts.check(key, request, listing, admin));
             }
@@ -80,6 +98,7 @@ public record SourceChecks(SourceClients sources, Starts starts, DaemonPermissio
             DaemonRequest.CheckRequest request,
             @Nullable String clusterId,
             Set<String> running,
+            CompletableFuture<?> notLost,
             BiConsumer<SourceListing, SourceAdmin> passed) {
         try {
             return new SourceCheck(
@@ -88,7 +107,7 @@ public record SourceChecks(SourceClients sources, Starts starts, DaemonPermissio
                             MirrorSettings.parse(request.config()),
                             TopicPatterns.parse(request.includes()),
                             TopicPatterns.parse(request.excludes()))
-                    .run(mirror, clusterId, running, passed);
+                    .run(mirror, clusterId, running, notLost, passed);
         } catch (SettingsException | BadPatternException e) {
             Findings findings = new Findings();
             findings.add(

@@ -120,7 +120,9 @@ public final class LeaderProbes implements StateTopic.Listener, AutoCloseable {
                 return outcome(true, "no evidence", 0);
             }
             if (metadata == null) {
-                metadata = within(OPEN_S, client.resultNow().metadata(TopicSelection.none()));
+                metadata = within(
+                        OPEN_S,
+                        engine.clientUnlessLost(mirror).thenCompose(source -> source.metadata(TopicSelection.none())));
                 offsets = within(
                         OPEN_S,
                         client.resultNow()

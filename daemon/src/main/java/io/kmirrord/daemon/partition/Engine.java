@@ -411,12 +411,25 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
      * written the file just before starting a topic. Thread-safe.
      */
     public CompletableFuture<SourceListing> allTopics(String mirror) {
-        return checkProfiles().thenCompose(checked -> sources.of(mirror)).thenCompose(MirrorSource::allTopics);
+        return checkProfiles().thenCompose(_ -> sources.unlessLost(mirror)).thenCompose(MirrorSource::allTopics);
+    }
+
+    /** Fails within a second if a mirror's source is known to be lost. Uses the current profile. Thread-safe. */
+    public CompletableFuture<?> unlessLost(String mirror) {
+        return checkProfiles()
+                .thenCompose(_ -> sources.runtime(mirror) == null
+                        ? CompletableFuture.completedFuture(null)
+                        : sources.unlessLost(mirror));
     }
 
     /** Returns the client with which this daemon replicates a mirror. Thread-safe. */
     public CompletableFuture<WireClient> client(String mirror) {
         return sources.of(mirror).thenApply(MirrorSource::client);
+    }
+
+    /** As {@link #client}, but fails within a second if the source is known to be lost. Thread-safe. */
+    public CompletableFuture<WireClient> clientUnlessLost(String mirror) {
+        return sources.unlessLost(mirror).thenApply(MirrorSource::client);
     }
 
     /** Returns the Admin client of a mirror's source cluster. Thread-safe. */

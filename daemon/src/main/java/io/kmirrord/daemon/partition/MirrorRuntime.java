@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 
 /**
  * The runtime of a mirror in this daemon: its source, and the parts that the shards need. Confined to the node queue, except for
- * {@link #copy} and {@link #view}.
+ * {@link #copy}, {@link #view} and {@link #unlessLost}.
  */
 final class MirrorRuntime implements AutoCloseable {
 
@@ -97,6 +97,11 @@ final class MirrorRuntime implements AutoCloseable {
 
     SourceView view() {
         return view;
+    }
+
+    /** See {@link SourceWatcher#unlessLost}. */
+    CompletableFuture<MirrorSource> unlessLost() {
+        return watcher.unlessLost().thenApply(_ -> source);
     }
 
     void retryAuthentication() {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The connections to the sources of all mirrors. Confined to the node queue, except for {@link #of}. */
+/** The connections to the sources of all mirrors. Confined to the node queue, except for {@link #of} and {@link #unlessLost}. */
 final class MirrorSources implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MirrorSources.class);
 
@@ -31,7 +31,7 @@ final class MirrorSources implements AutoCloseable {
     /** Completed once it is known how the source is reached, or that it cannot be. */
     private final Map<String, CompletableFuture<MirrorSource>> sources = new ConcurrentHashMap<>();
 
-    private final Map<String, MirrorRuntime> runtimes = new HashMap<>();
+    private final Map<String, MirrorRuntime> runtimes = new ConcurrentHashMap<>();
     /** The error that {@link #of} reports, for each mirror without a usable profile. */
     private final Map<String, String> profileErrors = new HashMap<>();
 
@@ -55,6 +55,12 @@ final class MirrorSources implements AutoCloseable {
                 mirror,
                 CompletableFuture.failedFuture(new EffectFailure(
                         FailureCode.SOURCE_UNREACHABLE, "mirror '" + mirror + "' is unknown to this daemon")));
+    }
+
+    /** As {@link #of}, but also fails as {@link MirrorRuntime#unlessLost} does. */
+    CompletableFuture<MirrorSource> unlessLost(String mirror) {
+        MirrorRuntime runtime = runtimes.get(mirror);
+        return runtime == null ? of(mirror) : runtime.unlessLost();
     }
 
     boolean isKnown(String mirror) {

@@ -5,14 +5,20 @@ import io.kmirrord.daemon.shard.CpuShare;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.ErrorCategory;
+import io.kmirrord.protocol.NoBrokerException;
 import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
 import io.kmirrord.protocol.WireException;
+import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
@@ -22,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Requests the source's topic metadata about once a second, less often for thousands, sooner on request, one request at a time. Confined to
- * its queue, except for {@link #refresh}, {@link #answer} and {@link #awaySinceMs}.
+ * its queue, except for {@link #refresh}, {@link #answer}, {@link #unlessLost} and {@link #awaySinceMs}.
  */
 @SuppressWarnings("UndefinedEquals") // Futures are distinguished by identity.
 public final class SourceWatcher {
@@ -35,6 +41,9 @@ public final class SourceWatcher {
 
     /** The number of probes within the time after which a source counts as unreachable. */
     private static final int PROBES = 5;
+
+    /** The longest that a command waits for a source that is known to be lost. */
+    private static final long RETURN_MS = 1_000;
 
     private final EventQueue queue;
     private final Duration away;
@@ -50,7 +59,7 @@ public final class SourceWatcher {
     private volatile Duration pause;
 
     private SourceView view = SourceView.NONE;
-    private @Nullable String lastProblem;
+    private volatile @Nullable String lastProblem;
     /** Futures that wait for the next request, and for the one in flight. */
     private final Set<CompletableFuture<Void>> waiting = new LinkedHashSet<>();
 
@@ -101,6 +110,32 @@ public final class SourceWatcher {
     public long awaySinceMs() {
         long last = answeredMs;
         return System.currentTimeMillis() - last > away.plus(pause).toMillis() ? last : -1;
+    }
+
+    /**
+     * Fails with {@link NoBrokerException} if the source has stopped responding, and a new connection does not show that it is back. A
+     * request would first wait for the back-off or the timeout of each broker. Sends nothing while the source responds. Thread-safe.
+     */
+    public CompletableFuture<Void> unlessLost() {
+        boolean isAway = awaySinceMs() >= 0;
+        String problem = lastProblem;
+        if (!isAway && problem == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return source.probe()
+                .copy()
+                .orTimeout(RETURN_MS, TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> switch (Problems.unwrap(failure)) {
+                    case NoBrokerException refused -> throw refused;
+                    case TimeoutException _
+                    when isAway ->
+                        throw new NoBrokerException(
+                                Objects.requireNonNullElse(
+                                        problem, "no broker has responded since " + Instant.ofEpochMilli(answeredMs)),
+                                null);
+                    // The caller's own request finds the reason.
+                    default -> null;
+                });
     }
 
     /** Stops polling. */

@@ -14,6 +14,7 @@ import io.kmirrord.daemon.source.profile.SourceProfile;
 import io.kmirrord.protocol.Backoff;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.ErrorCategory;
+import io.kmirrord.protocol.NoBrokerException;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.permission.AclList;
@@ -61,6 +62,7 @@ final class SourceChecksTest {
                 throw new AssertionError("a start was checked although the source failed");
             },
             new DaemonPermissions(StateTopicConfig.of("east:9092"), new Destination()),
+            _ -> CompletableFuture.failedFuture(new NoBrokerException("known to be lost", null)),
             () -> NOW_MS);
 
     private volatile @Nullable String expectedCluster;
@@ -123,6 +125,21 @@ final class SourceChecksTest {
         assertThat(Poll.until(Duration.ofSeconds(20), () -> isAnswered(id))).isTrue();
         return (RecordValue.Outcome) topic.ask(view -> view.get(new RecordKey.RequestOutcome("m", id)))
                 .orElseThrow();
+    }
+
+    @Test
+    void aLostSourceGetsNoRequestUnlessTheCheckNamesAnotherOne() {
+        topic.put(
+                new RecordKey.Mirror("m", 1, "op"),
+                new RecordValue.Mirror(
+                        Map.of("source.bootstrap.servers", "west:1"), List.of(), List.of(), "c", 1, false, 5));
+        source.holdMetadata(CompletableFuture.failedFuture(new NoBrokerException("was requested", null)));
+        listen();
+        ask("own", 3, "source.bootstrap.servers", "west:1", 2_000);
+        assertThat(answer("own").details().toString()).contains("known to be lost");
+        assertThat(source.askedWhatIsHeld()).isFalse();
+        ask("other", 3, "source.bootstrap.servers", "north:1", 2_000);
+        assertThat(answer("other").details().toString()).contains("was requested");
     }
 
     @Test

@@ -4,12 +4,12 @@ package io.kmirrord.daemon.fake;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.EpochEnd;
 import io.kmirrord.protocol.EpochQuery;
-import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.protocol.FetchResult;
 import io.kmirrord.protocol.FetchSession;
 import io.kmirrord.protocol.ListedOffset;
+import io.kmirrord.protocol.NoBrokerException;
 import io.kmirrord.protocol.OffsetSpec;
 import io.kmirrord.protocol.ParallelFetches;
 import io.kmirrord.protocol.PartitionLeader;
@@ -55,7 +55,8 @@ public final class FakeSource implements WireClient {
 
     private volatile int spareSlices = Integer.MAX_VALUE;
     private volatile boolean overQuota;
-    private volatile boolean listening;
+    private volatile CompletableFuture<Void> probe = refused();
+    private final AtomicInteger probes = new AtomicInteger();
 
     /** The epoch lookups that wait for {@link #releaseLookups}, with the responses at the time of their calls. */
     private final Map<CompletableFuture<Map<TopicPartition, EpochEnd>>, Map<TopicPartition, EpochEnd>> heldLookups =
@@ -355,14 +356,26 @@ public final class FakeSource implements WireClient {
 
     /** Sets whether new connections get a response. */
     public void listening(boolean responds) {
-        listening = responds;
+        probe = responds ? CompletableFuture.completedFuture(null) : refused();
+    }
+
+    /** Lets new connections neither get a response nor fail. */
+    public void silent() {
+        probe = new CompletableFuture<>();
+    }
+
+    private static CompletableFuture<Void> refused() {
+        return CompletableFuture.failedFuture(new NoBrokerException("connection refused", null));
     }
 
     @Override
     public CompletableFuture<Void> probe() {
-        return listening
-                ? CompletableFuture.completedFuture(null)
-                : CompletableFuture.failedFuture(new WireException(ErrorCategory.RETRY, "connection refused", null));
+        probes.incrementAndGet();
+        return probe;
+    }
+
+    public int probes() {
+        return probes.get();
     }
 
     @Override

@@ -2,11 +2,14 @@
 package io.kmirrord.daemon.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.daemon.fake.FakeSource;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.ErrorCategory;
+import io.kmirrord.protocol.NoBrokerException;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
@@ -154,6 +157,39 @@ final class SourceWatcherTest {
         SourceWatcher impatient = rejectedWith(Errors.INCONSISTENT_CLUSTER_ID);
         assertThat(Poll.until(Duration.ofSeconds(10), () -> impatient.awaySinceMs() >= 0))
                 .isTrue();
+    }
+
+    @Test
+    void aCommandSendsOneProbeToASourceThatRefusesConnectionsAndNoneToOneThatResponds() throws InterruptedException {
+        BlockingQueue<String> failures = new LinkedBlockingQueue<>();
+        SourceWatcher patient = new SourceWatcher(
+                queue, source, Set::of, Duration.ofMillis(20), views::add, failures::add, Duration.ofDays(1));
+        patient.start();
+        views.take();
+        assertThat(patient.unlessLost()).isCompleted();
+        assertThat(source.probes()).isZero();
+
+        source.refuseMetadata(new WireException(ErrorCategory.RETRY, "no broker responded", null));
+        failures.take();
+        failures.take();
+        assertThatThrownBy(patient.unlessLost()::join)
+                .hasCauseInstanceOf(NoBrokerException.class)
+                .hasMessageContaining("connection refused");
+        assertThat(source.probes()).isOne();
+
+        source.listening(true);
+        assertThat(patient.unlessLost()).as("it has just returned").isCompleted();
+        source.silent();
+        assertThatCode(patient.unlessLost()::join).as("it is only slow so far").doesNotThrowAnyException();
+    }
+
+    @Test
+    void aCommandDoesNotAwaitASilentSourceThatIsReportedAsUnreachable() {
+        source.silent();
+        SourceWatcher impatient = rejectedWith(Errors.REQUEST_TIMED_OUT);
+        assertThat(Poll.until(Duration.ofSeconds(10), () -> impatient.awaySinceMs() >= 0))
+                .isTrue();
+        assertThatThrownBy(impatient.unlessLost()::join).hasCauseInstanceOf(NoBrokerException.class);
     }
 
     private SourceWatcher rejectedWith(Errors error) {

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 /** The links for everything except fetches: one per broker id, one per bootstrap address. Thread-safe. */
 final class Links implements AutoCloseable {
 
-    /** The time after which a probe also tries the next broker. */
+    /** The time after which a probe also tries the next broker, unless a failure has made it do so. */
     private static final long PROBE_STAGGER_MS = 250;
 
     private final WireConfig config;
@@ -114,22 +114,29 @@ final class Links implements AutoCloseable {
         }
         CompletableFuture<Void> result = new CompletableFuture<>();
         List<WireException> failures = new CopyOnWriteArrayList<>();
-        for (int turn = 0; turn < candidates.size(); turn++) {
-            Link link = candidates.get(turn);
-            Futures.later(link.loop(), turn * PROBE_STAGGER_MS, () -> {
-                if (closed) {
-                    result.completeExceptionally(new WireException(ErrorCategory.FATAL, "the client was closed", null));
-                } else if (!result.isDone()) {
-                    Futures.onDone(link.probe(), result::complete, error -> {
-                        failures.add(error);
-                        if (failures.size() == candidates.size()) {
-                            result.completeExceptionally(all(failures));
-                        }
-                    });
-                }
-            });
-        }
+        probeFrom(0, candidates, failures, result);
         return result;
+    }
+
+    private void probeFrom(
+            int turn, List<Link> candidates, List<WireException> failures, CompletableFuture<Void> result) {
+        if (closed) {
+            result.completeExceptionally(new WireException(ErrorCategory.FATAL, "the client was closed", null));
+        }
+        if (result.isDone() || turn == candidates.size()) {
+            return;
+        }
+        Link link = candidates.get(turn);
+        CompletableFuture<Void> next = new CompletableFuture<>();
+        Futures.onEnd(next, () -> probeFrom(turn + 1, candidates, failures, result));
+        Futures.later(link.loop(), PROBE_STAGGER_MS, () -> next.complete(null));
+        Futures.onDone(link.probe(), result::complete, error -> {
+            failures.add(error);
+            if (failures.size() == candidates.size()) {
+                result.completeExceptionally(all(failures));
+            }
+            next.complete(null);
+        });
     }
 
     private List<Link> candidates() {

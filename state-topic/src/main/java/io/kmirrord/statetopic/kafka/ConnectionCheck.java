@@ -41,6 +41,18 @@ public final class ConnectionCheck {
         return Collections.unmodifiableList(problems);
     }
 
+    /**
+     * Returns if a cluster may be running.
+     *
+     * @throws StateTopicException UNREACHABLE if all its addresses refuse connections, which Kafka's clients retry until their timeout
+     */
+    public static void requireListening(StateTopicConfig config) {
+        List<String> addresses = BootstrapAddresses.of(config.clientProperties());
+        if (!addresses.isEmpty() && addresses.stream().allMatch(ListenerProbe::refuses)) {
+            throw new StateTopicException(Reason.UNREACHABLE, String.join(", ", addresses) + ": Connection refused");
+        }
+    }
+
     private static boolean fits(String spoken, String configured) {
         return spoken.equals(ListenerProbe.ANY_TLS) ? configured.endsWith("SSL") : spoken.equals(configured);
     }

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -49,6 +50,22 @@ public final class ListenerProbe {
     public static Optional<String> protocol(String address) throws IOException {
         int port = port(address);
         return protocol(List.of(InetAddress.getAllByName(host(address))), port);
+    }
+
+    /** Returns whether every address of a host:port refuses a connection. Sends nothing, and waits a second at most for each. */
+    static boolean refuses(String address) {
+        try {
+            for (InetAddress one : InetAddress.getAllByName(host(address))) {
+                try (var _ = connect(new InetSocketAddress(one, port(address)))) {
+                    return false;
+                } catch (ConnectException _) {
+                    // The next address may accept.
+                }
+            }
+            return true;
+        } catch (IOException unknown) {
+            return false;
+        }
     }
 
     /** Tries a host's addresses in turn, because a load balancer accepts connections even if its broker is down. */

@@ -28,6 +28,19 @@ final class ListenerProbeTest {
     private static final short UNSUPPORTED_SASL_MECHANISM = 33;
     private static final short ILLEGAL_SASL_STATE = 34;
 
+    @Test
+    void aClusterIsDownOnlyIfAllItsAddressesRefuseConnections() throws IOException {
+        try (Listener up = new Listener(ServerSocketFactory.getDefault(), ILLEGAL_SASL_STATE)) {
+            String down;
+            try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                down = "127.0.0.1:" + closed.getLocalPort();
+            }
+            ConnectionCheck.requireListening(StateTopicConfig.of(down + "," + up.address()));
+            assertThatThrownBy(() -> ConnectionCheck.requireListening(StateTopicConfig.of(down)))
+                    .hasMessageContaining(down + ": Connection refused");
+        }
+    }
+
     /** Responds to each request as a broker's listener does: with the correlation id and an error. */
     private static final class Listener implements AutoCloseable {
         private final ServerSocket server;

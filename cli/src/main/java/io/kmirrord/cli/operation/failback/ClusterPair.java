@@ -15,6 +15,7 @@ import io.kmirrord.cli.failback.Side;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.ChangedConfigs;
+import io.kmirrord.cli.operation.Endpoint;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.MoveCheck;
 import io.kmirrord.cli.operation.Peers;
@@ -48,6 +49,7 @@ public final class ClusterPair implements AutoCloseable {
     private final Optional<String> peerName;
     private final PairedCluster here;
     private @Nullable PairedCluster peer;
+    private boolean peerResponded;
 
     /** Both clusters as they were read at one time. */
     public record Sides(Side here, Side peer) {}
@@ -114,7 +116,16 @@ public final class ClusterPair implements AutoCloseable {
 
     public Sides read() {
         List<MirrorSnapshot> mirrorsHere = here.mirrors();
+        if (!peerResponded) {
+            Endpoint other = call.cluster().peer(peer().name());
+            try {
+                call.destinations().requireListening(other.config());
+            } catch (CliException e) {
+                throw other.naming(e);
+            }
+        }
         List<MirrorSnapshot> mirrorsThere = peer().mirrors();
+        peerResponded = true;
         Set<String> topics = new TreeSet<>();
         Stream.concat(mirrorsHere.stream(), mirrorsThere.stream())
                 .forEach(mirror -> mirror.topics().keySet().forEach(topic -> {

@@ -137,11 +137,11 @@ final class Reads {
     private Source connected() {
         return source.get(() -> {
             Reading<Source> read = Reading.of(
-                    () -> Calls.again(
-                            SourceClosedException.class,
-                            () -> new Source(
-                                    calls.source().admin(),
-                                    calls.source().allTopics().answer())),
+                    () -> Calls.again(SourceClosedException.class, () -> {
+                        // The listing comes first, because it does not wait for a source that is known to be lost.
+                        ClusterMetadata topics = calls.source().allTopics().answer();
+                        return new Source(calls.source().admin(), topics);
+                    }),
                     left().dividedBy(2));
             if (read.value() == null) {
                 LOG.debug("mirror {}: the readiness report cannot use the source", calls.mirror(), read.problem());
