@@ -2,15 +2,14 @@
 package io.kmirrord.cli.io;
 
 import io.kmirrord.bridge.files.OperatorFiles;
-import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,21 +20,13 @@ public final class ClientFiles {
     private ClientFiles() {}
 
     /**
-     * Returns the values that Kafka's tools get, which read every byte as one character of ISO 8859-1. Also accepts the files that only
-     * {@link OperatorFiles} can read, such as those in UTF-16.
+     * Returns the values that Kafka's tools get, which read every byte as one character of ISO 8859-1. Unlike them, it does not lose the
+     * first setting to a byte order mark.
      */
     public static Map<String, String> read(Path file) throws IOException {
-        byte[] content;
         try (InputStream in = Files.newInputStream(file)) {
-            content = OperatorFiles.bytes(in);
+            return OperatorFiles.properties(OperatorFiles.bytes(in), StandardCharsets.ISO_8859_1);
         }
-        Map<String, String> values = OperatorFiles.properties(OperatorFiles.text(content));
-        if (!values.values().stream().allMatch(ClientFiles::isAscii) && !isWide(content)) {
-            Properties ofKafka = new Properties();
-            ofKafka.load(new ByteArrayInputStream(content));
-            values.replaceAll((key, value) -> isAscii(value) ? value : ofKafka.getProperty(key, value));
-        }
-        return values;
     }
 
     /**
@@ -78,14 +69,5 @@ public final class ClientFiles {
     /** Returns whether every encoding of a text means the same to Kafka's tools. */
     public static boolean isAscii(String text) {
         return text.chars().allMatch(character -> character < 0x80);
-    }
-
-    private static boolean isWide(byte[] content) {
-        for (byte next : content) {
-            if (next == 0) {
-                return true;
-            }
-        }
-        return false;
     }
 }

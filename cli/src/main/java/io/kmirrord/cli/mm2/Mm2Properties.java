@@ -82,7 +82,6 @@ final class Mm2Properties {
      * @throws io.kmirrord.cli.io.CliException BAD_FILE, if there is one
      */
     void rejectMistypedFlows() {
-        text.requireVisibleFlows();
         values.forEach((key, value) -> {
             if (ENABLED.matcher(key).matches() && !value.trim().equalsIgnoreCase("false")) {
                 throw isEnabled(key)

@@ -5,6 +5,7 @@ import io.kmirrord.bridge.files.OperatorFiles;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ClientFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -40,7 +41,7 @@ final class Passwords {
             return new Passwords(new TreeMap<>(), "");
         }
         Map<String, String> values = ClientFiles.read(file);
-        String text = OperatorFiles.text(file);
+        String text = OperatorFiles.text(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
         // The file is written as UTF-8, which would change the value of other bytes.
         return new Passwords(values, ClientFiles.isAscii(text) ? text : HEADER + PropertyText.of("", values));
     }

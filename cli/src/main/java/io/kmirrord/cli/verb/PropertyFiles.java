@@ -18,7 +18,7 @@ final class PropertyFiles {
      * @throws io.kmirrord.cli.io.CliException BAD_FILE, FILE_DENIED
      */
     static Map<String, String> read(Path file) {
-        return TextFiles.read(file, () -> OperatorFiles.properties(OperatorFiles.text(file)));
+        return TextFiles.read(file, () -> OperatorFiles.properties(file));
     }
 
     /**

@@ -5,6 +5,7 @@ import io.kmirrord.bridge.files.FileFormatException;
 import io.kmirrord.bridge.files.OperatorFiles;
 import io.kmirrord.cli.io.CliError;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ final class TextFiles {
         return read(
                 file,
                 () -> file.equals("-")
-                        ? OperatorFiles.text(OperatorFiles.bytes(System.in))
+                        ? OperatorFiles.text(OperatorFiles.bytes(System.in), StandardCharsets.UTF_8)
                         : OperatorFiles.text(Path.of(file)));
     }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kmirrord.cli.io.CliException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -33,10 +34,12 @@ final class Mm2TextTest {
     @Test
     void invisibleCharactersAreReportedWithTheirLine() {
         for (String separator : List.of("=\u00a0", " \u00a0= ", "\u00a0=\u00a0", "\u00a0")) {
-            assertRejected(FILE.replace("clusters=", "clusters" + separator), "line 2", "NO-BREAK SPACE");
-            assertRejected(FILE.replace("enabled=", "enabled" + separator), "line 3", "U+00A0");
+            for (var key : Map.of("clusters", "line 2", "enabled", "line 3").entrySet()) {
+                assertThatThrownBy(() -> read(FILE.replace(key.getKey() + "=", key.getKey() + separator)))
+                        .hasMessageContainingAll(key.getValue(), "invisible character");
+            }
         }
-        assertRejected(FILE.replace("orders", "orders\u200b"), "line 5 (topics)", "ZERO WIDTH SPACE");
+        assertRejected(FILE.replace("orders", "orders\u200b"), "line 5 (topics)", "invisible character");
     }
 
     @Test

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.fake.FakeCluster;
@@ -82,8 +82,8 @@ final class NamedClusterTest {
         Path other = home.resolve("my clusters");
         Files.writeString(
                 other,
-                "# DR\r\nsouth.bootstrap.servers=south-1:9092 \r\nsouth.command.config=~/.config/kmirrord/east.properties\r\n",
-                UTF_16);
+                "\uFEFF# DR\r\nsouth.bootstrap.servers=south-1:9092 \r\nsouth.command.config=~/.config/kmirrord/east.properties\r\n",
+                UTF_8);
         environment.put(NamedCluster.FILE_VARIABLE, other.toString());
 
         assertThat(client("--cluster south list"))

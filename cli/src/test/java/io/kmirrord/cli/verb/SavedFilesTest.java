@@ -47,7 +47,7 @@ final class SavedFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"+UTF-8", "+UTF-16LE", "UTF-16BE", "ISO-8859-1"})
+    @ValueSource(strings = {"UTF-8", "+UTF-8", "ISO-8859-1"})
     void aCommandConfigKeepsItsSecurityProtocol(String form) throws IOException {
         String file = save("security.protocol=SSL\n# Zürich\nbootstrap.servers=a:1\n", form);
         assertThat(new ClusterOptions()
@@ -68,14 +68,14 @@ final class SavedFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"+UTF-8", "+UTF-16LE", "UTF-16BE", "ISO-8859-1"})
+    @ValueSource(strings = {"UTF-8", "+UTF-8"})
     void aMirrorMakerFileKeepsItsTopics(String form) throws IOException {
         String file = save("topics=orders \n# Zürich\nclusters=a,b\na->b.enabled=true\n", form);
         assertThat(ok(cluster.run("migrate-mm2", file)).out()).contains("topics:\n      - orders\n");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"+UTF-8", "+UTF-16LE", "UTF-16LE", "+UTF-16BE", "windows-1252"})
+    @ValueSource(strings = {"UTF-8", "+UTF-8"})
     void yamlIsStoredInTheSpellingThatEveryReleaseReads(String form) throws IOException {
         String file = save("""
                 ---
@@ -150,7 +150,7 @@ final class SavedFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"+UTF-8", "+UTF-16LE", "UTF-16BE"})
+    @ValueSource(strings = {"UTF-8", "+UTF-8"})
     void anExportThatAShellRedirectedCanBeImported(String form) throws IOException {
         ok(cluster.run("create", "west", "--source", "west"));
         String file = save(ok(cluster.run("state", "export")).out() + "\n", form);
@@ -169,9 +169,19 @@ final class SavedFilesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"apply -f", "migrate-mm2", "list --command-config", "create west --config", "state import"})
+    void aFileInUtf16IsRejectedWithItsCause(String command) throws IOException {
+        for (String form : List.of("+UTF-16LE", "UTF-16BE")) {
+            FakeCluster.Run run = cluster.run((command + " " + save("on.gap=fail\n", form)).split(" "));
+            assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
+            assertThat(run.err()).contains("KM1007", "UTF-16", "UTF-8");
+        }
+    }
+
     @Test
     void aHugeFileThatIsNotAnExportNamesTheLineLimit() throws IOException {
-        FakeCluster.Run run = cluster.run("state", "import", huge());
+        FakeCluster.Run run = cluster.run("state", "import", save("x".repeat(9 << 20), "UTF-8"));
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run.err()).contains("KM1007", "limit of 8 MiB");
     }

@@ -62,7 +62,7 @@ public record DaemonConfig(
     public static DaemonConfig read(Path file, Map<String, String> environment) throws SettingsException {
         Map<String, String> properties;
         try {
-            properties = OperatorFiles.properties(OperatorFiles.text(file));
+            properties = OperatorFiles.properties(file);
         } catch (IOException e) {
             throw new SettingsException(List.of(OperatorFiles.explain(file, e)));
         }

@@ -20,7 +20,7 @@ final class SavedSettingsTest {
     Path dir;
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, false", "ISO-8859-1, false"})
+    @CsvSource({"UTF-8, true", "UTF-8, false", "ISO-8859-1, false"})
     void encodingCaseAndListenerPrefixDoNotMatter(String charset, boolean mark) throws Exception {
         String text = (mark ? "\uFEFF" : "")
                 + "bootstrap.servers=PLAINTEXT://a:1, INTERNAL://[::1]:2 \r\n# Zürich\r\nsources.unlisted.allowed=True\r\n"

@@ -15,6 +15,7 @@ import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -111,7 +112,7 @@ record ProfileFile(Path file, TrustedFiles files, String where) {
 
     private Map<String, String> properties() throws SettingsException {
         try {
-            return OperatorFiles.properties(OperatorFiles.text(files.read(file, false)));
+            return OperatorFiles.properties(files.read(file, false), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new SettingsException(List.of(OperatorFiles.explain(file, e)));
         } catch (IllegalArgumentException e) {

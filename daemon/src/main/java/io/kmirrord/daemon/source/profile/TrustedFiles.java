@@ -168,7 +168,7 @@ final class TrustedFiles {
     String line(Path file, boolean mayBeEmpty) {
         List<String> lines;
         try {
-            lines = OperatorFiles.text(read(file, true))
+            lines = OperatorFiles.text(read(file, true), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.isEmpty())
                     .toList();

@@ -199,8 +199,8 @@ final class ClientPropertiesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, false", "windows-1252, false"})
-    void profilesAndPasswordFilesMayHaveAnyEncoding(String charset, boolean mark) throws Exception {
+    @CsvSource({"UTF-8, true", "UTF-8, false"})
+    void profilesAndPasswordFilesMayBeSavedOnWindows(String charset, boolean mark) throws Exception {
         ProfileFolder folder = new ProfileFolder(dir);
         String password = folder.secret("password", "");
         Path profile = folder.file("west.properties", "", "rw-r-----");

@@ -73,7 +73,7 @@ final class OpaqueTokensTest {
 
     @Test
     void aFileIsReadAtEveryUseAndAnInvalidOneIsSkipped() throws IOException {
-        Path file = Files.writeString(dir.resolve("my token"), "first\r\n", StandardCharsets.UTF_16);
+        Path file = Files.writeString(dir.resolve("my token"), "\uFEFFfirst\r\n");
         FileTokens tokens = new FileTokens();
         configure(tokens, file.toUri().toString(), Map.of());
         OAuthBearerToken token = tokens.token();

@@ -10,6 +10,7 @@ import io.kmirrord.testkit.cluster.KafkaVersion;
 import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.mirror.BridgeJar;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -79,6 +80,11 @@ final class OfflineCheckIT {
         assertThat(invalid.exitCode()).as(invalid.toString()).isEqualTo(1);
         assertThat(invalid.out())
                 .contains("settings: invalid", "did you mean 'topics.allowed'", "=10G", "fences.required 'yes'");
+
+        Files.writeString(file, "topics.allowed=orders\n", StandardCharsets.UTF_16);
+        ToolRun wide = check("check", libs.toString(), file.toString());
+        assertThat(wide.exitCode()).as(wide.toString()).isEqualTo(1);
+        assertThat(wide.out()).contains("settings: invalid", "UTF-16", "as UTF-8");
 
         ToolRun missing = check("check", libs.toString(), folder.resolve("none").toString());
         assertThat(missing.exitCode()).as(missing.toString()).isEqualTo(1);

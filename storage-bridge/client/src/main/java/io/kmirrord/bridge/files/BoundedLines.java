@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
 
-/** Fails on a line above the limit, so that reading line by line needs bounded memory. Confined to one thread. */
+/** Fails on binary content, and on a line above the limit, so that reading line by line needs bounded memory. Confined to one thread. */
 final class BoundedLines extends Reader {
     private final Reader in;
     private int lineLength;
@@ -20,10 +20,12 @@ final class BoundedLines extends Reader {
         try {
             count = in.read(buffer, offset, length);
         } catch (CharacterCodingException e) {
-            throw new FileFormatException(
-                    "the file is not valid UTF-8 or UTF-16", "use an unmodified copy of the file");
+            throw notUtf8();
         }
         for (int i = offset; i < offset + count; i++) {
+            if (buffer[i] == 0) {
+                throw notUtf8();
+            }
             lineLength = buffer[i] == '\n' || buffer[i] == '\r' ? 0 : lineLength + 1;
             if (lineLength > OperatorFiles.MAX_LINE_CHARS) {
                 throw new FileFormatException(
@@ -32,6 +34,11 @@ final class BoundedLines extends Reader {
             }
         }
         return count;
+    }
+
+    private static FileFormatException notUtf8() {
+        return new FileFormatException(
+                "the file is not UTF-8 text, but perhaps UTF-16 or binary", OperatorFiles.SAVE_AS_UTF_8);
     }
 
     @Override

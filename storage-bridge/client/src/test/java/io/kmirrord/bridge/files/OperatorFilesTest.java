@@ -11,9 +11,8 @@ import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.StringWriter;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -31,45 +30,66 @@ final class OperatorFilesTest {
         for (byte[] part : parts) {
             content.writeBytes(part);
         }
-        return OperatorFiles.properties(OperatorFiles.text(content.toByteArray()));
+        return OperatorFiles.properties(content.toByteArray(), UTF_8);
+    }
+
+    private static List<String> streamed(byte[] content) throws IOException {
+        StringWriter text = new StringWriter();
+        OperatorFiles.stream(new ByteArrayInputStream(content)).transferTo(text);
+        return text.toString().lines().toList();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-    void everyUnicodeEncodingAndLineEndingGivesTheSameValues(String name) throws IOException {
+    @ValueSource(strings = {"\n", "\r\n", "\r"})
+    void byteOrderMarksAndLineEndingsGiveTheSameValues(String end) throws IOException {
         for (String mark : List.of("", MARK)) {
-            for (String end : List.of("\n", "\r\n", "\r")) {
-                byte[] content = (mark + TEXT.replace("\n", end)).getBytes(Charset.forName(name));
-                assertThat(read(content)).isEqualTo(VALUES);
-                try (BufferedReader lines =
-                        new BufferedReader(OperatorFiles.stream(new ByteArrayInputStream(content)))) {
-                    assertThat(lines.lines())
-                            .containsExactlyElementsOf(TEXT.lines().toList());
-                }
-            }
+            byte[] content = (mark + TEXT.replace("\n", end)).getBytes(UTF_8);
+            assertThat(read(content)).isEqualTo(VALUES);
+            assertThat(read(content, content)).isEqualTo(VALUES);
+            assertThat(OperatorFiles.properties(content, ISO_8859_1)).containsOnlyKeys(VALUES.keySet());
+            assertThat(streamed(content)).isEqualTo(TEXT.lines().toList());
+            assertThat(read(mark.getBytes(UTF_8))).isEmpty();
+            assertThat(streamed(mark.getBytes(UTF_8))).isEmpty();
         }
-        assertThat(read(MARK.getBytes(Charset.forName(name)))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void aWideEncodingIsNamed(String name) {
+        for (String text : List.of(TEXT, MARK + TEXT, "a=1\n")) {
+            byte[] content = text.getBytes(Charset.forName(name));
+            assertThatThrownBy(() -> read(content)).hasMessageContainingAll("line 1", "UTF-16", "as UTF-8");
+            assertThatThrownBy(() -> OperatorFiles.properties(content, ISO_8859_1))
+                    .hasMessageContaining("UTF-16");
+            assertThatThrownBy(() -> streamed(content)).hasMessageContainingAll("UTF-16", "as UTF-8");
+        }
     }
 
     @Test
-    void linesThatAreNotUtf8AreWindows1252() throws IOException {
-        assertThat(read(TEXT.getBytes(Charset.forName("windows-1252")))).isEqualTo(VALUES);
+    void onlyACommentOfPropertiesMayBeInAnotherCharset() throws IOException {
         assertThat(read("# Zürich\n".getBytes(ISO_8859_1), TEXT.getBytes(UTF_8)))
                 .isEqualTo(VALUES);
-        assertThat(read("name=é".getBytes(ISO_8859_1))).isEqualTo(Map.of("name", "é"));
-        assertThat(read()).isEmpty();
+        for (String text : List.of("a=1\r\nname=é", "a=1\né=1", "a=x\\\n#é")) {
+            assertThatThrownBy(() -> read(text.getBytes(ISO_8859_1))).hasMessageContaining("line 2 is not valid UTF-8");
+        }
+        assertThatThrownBy(() -> OperatorFiles.text("#pä".getBytes(ISO_8859_1), UTF_8))
+                .hasMessageContaining("line 1 is not valid UTF-8");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"\uFEFF", "\u00A0", "\u200B", " \u00A0 "})
-    void invisibleCharactersDoNotHideAKey(String invisible) throws IOException {
-        String text = "a=1\n" + invisible + "# comment\n" + invisible + "b=2\nc" + invisible.trim() + "=3\n";
-        assertThat(read(text.getBytes(UTF_8))).isEqualTo(Map.of("a", "1", "b", "2", "c", "3"));
+    @ValueSource(strings = {"\u00A0", "\u200B", " \u00A0 ", "\u202F", "\u2060"})
+    void invisibleCharactersDoNotHideAKey(String invisible) {
+        for (String line : List.of(invisible + "b=2", "b" + invisible + "=2", "b" + invisible + "2")) {
+            for (Charset charset : List.of(UTF_8, ISO_8859_1)) {
+                assertThatThrownBy(() -> OperatorFiles.properties(("a=1\n" + line).getBytes(UTF_8), charset))
+                        .hasMessageContaining("line 2 has an invisible character");
+            }
+        }
     }
 
     @Test
     void thePropertiesSyntaxIsUnchanged() throws IOException {
-        assertThat(read("a : 1 \nb=x \\\n   y\nc=\\u00e9\\ \nd=1\nd=2\ne=\u00A0x\n".getBytes(UTF_8)))
+        assertThat(read("#\u00A0\n\ta : 1 \nb=x \\\n   y\nc=\\u00e9\\ \nd=1\nd=2\ne=\u00A0x\n".getBytes(UTF_8)))
                 .isEqualTo(Map.of("a", "1 ", "b", "x y", "c", "é ", "d", "2", "e", "\u00A0x"));
     }
 
@@ -77,7 +97,7 @@ final class OperatorFilesTest {
     @ValueSource(strings = {"security.protocol=SSL\n", "security.protocol=SSL \n"})
     void aLineAppendedInAnotherEncodingIsNotLost(String line) {
         assertThatThrownBy(() -> read((MARK + "a=1\r\n").getBytes(UTF_16LE), line.getBytes(UTF_8)))
-                .hasMessageContaining("starts as UTF-16LE");
+                .hasMessageContaining("NUL bytes");
         assertThatThrownBy(() -> read("a=1\n".getBytes(UTF_8), line.getBytes(UTF_16LE)))
                 .hasMessageContaining("NUL bytes");
     }
@@ -96,10 +116,7 @@ final class OperatorFilesTest {
                 .hasSize(OperatorFiles.MAX_BYTES);
         Path endless = Path.of("/dev/zero");
         assertThatThrownBy(() -> OperatorFiles.text(endless)).hasMessageContaining("limit of 4 MiB");
-        try (InputStream in = Files.newInputStream(endless);
-                BufferedReader lines = new BufferedReader(OperatorFiles.stream(in))) {
-            assertThatThrownBy(lines::readLine).hasMessageContaining("limit of 8 MiB");
-        }
+        assertThatThrownBy(() -> streamed("x".repeat(9 << 20).getBytes(UTF_8))).hasMessageContaining("limit of 8 MiB");
     }
 
     @Test

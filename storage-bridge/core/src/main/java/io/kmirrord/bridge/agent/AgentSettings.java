@@ -41,7 +41,7 @@ final class AgentSettings {
 
     private static Map<String, String> file(Path path) throws IOException {
         try {
-            return OperatorFiles.properties(OperatorFiles.text(path));
+            return OperatorFiles.properties(path);
         } catch (IOException e) {
             throw new IOException(OperatorFiles.explain(path, e), e);
         }

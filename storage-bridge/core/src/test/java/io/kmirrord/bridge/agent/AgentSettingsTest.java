@@ -42,8 +42,8 @@ final class AgentSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, false", "ISO-8859-1, false"})
-    void theEncodingOfTheFileDoesNotMatter(String charset, boolean mark) throws IOException {
+    @CsvSource({"UTF-8, true", "UTF-8, false", "ISO-8859-1, false"})
+    void aByteOrderMarkAndTheCharsetOfACommentDoNotMatter(String charset, boolean mark) throws IOException {
         String text = (mark ? "\uFEFF" : "") + "socket.path=/tmp/b.sock\r\n# Zürich\r\n";
         Path file = Files.writeString(dir.resolve("bridge.properties"), text, Charset.forName(charset));
         assertThat(read(file.toString())).isEqualTo(Map.of("socket.path", "/tmp/b.sock"));
