@@ -3,6 +3,7 @@ package io.kmirrord.cli.mm2;
 
 import io.kmirrord.cli.definitions.YamlNode;
 import io.kmirrord.cli.mm2.Connector.Entry;
+import io.kmirrord.statetopic.kafka.Jaas;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -90,7 +91,7 @@ final class StrimziCluster {
     }
 
     private static String option(String name, String value) {
-        return " " + name + "=\"" + value.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
+        return " " + name + "=" + Jaas.quoted(value);
     }
 
     private static String reference(YamlNode secret, String keyField) {

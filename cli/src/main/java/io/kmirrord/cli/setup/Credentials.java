@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
+import io.kmirrord.statetopic.kafka.Jaas;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -140,7 +141,7 @@ record Credentials(Account account, String dir, Passwords passwords) {
             properties.put(
                     "sasl.jaas.config",
                     "com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true storeKey=true keyTab="
-                            + quoted(path(KEYTAB)) + " principal=" + quoted(account.user()) + ";");
+                            + Jaas.quoted(path(KEYTAB)) + " principal=" + Jaas.quoted(account.user()) + ";");
         } else if (security().mechanism().equals(ClientSecurity.OAUTH)) {
             moveToJaas(properties);
             properties.put(
@@ -160,13 +161,14 @@ record Credentials(Account account, String dir, Passwords passwords) {
         StringBuilder jaas = new StringBuilder(MODULES + "oauthbearer.OAuthBearerLoginModule required");
         properties.forEach((key, value) -> {
             if (key.startsWith(ClientSecurity.EXTENSION)) {
-                jaas.append(" extension_" + key.substring(ClientSecurity.EXTENSION.length()) + "=" + quoted(value));
+                jaas.append(
+                        " extension_" + key.substring(ClientSecurity.EXTENSION.length()) + "=" + Jaas.quoted(value));
             }
         });
         properties.keySet().removeIf(key -> key.startsWith(ClientSecurity.EXTENSION));
         String authorities = properties.remove(ClientSecurity.TOKEN_AUTHORITIES);
         if (authorities != null) {
-            jaas.append(" ssl.truststore.type=\"PEM\" ssl.truststore.certificates=" + quoted(authorities));
+            jaas.append(" ssl.truststore.type=\"PEM\" ssl.truststore.certificates=" + Jaas.quoted(authorities));
         }
         properties.put("sasl.jaas.config", jaas + ";");
         String audience = properties.remove(ClientSecurity.AUDIENCE);
@@ -197,8 +199,8 @@ record Credentials(Account account, String dir, Passwords passwords) {
         String module = security().isScram() ? "scram.ScramLoginModule" : "plain.PlainLoginModule";
         return Map.of(
                 "sasl.jaas.config",
-                MODULES + module + " required username=" + quoted(account.user()) + " password=" + quoted(password)
-                        + ";");
+                MODULES + module + " required username=" + Jaas.quoted(account.user()) + " password="
+                        + Jaas.quoted(password) + ";");
     }
 
     /** Returns the keys of a source profile, which names the files of all secrets. */
@@ -232,9 +234,5 @@ record Credentials(Account account, String dir, Passwords passwords) {
             properties.put("unencrypted.credentials.allowed", "true");
         }
         return properties;
-    }
-
-    private static String quoted(String text) {
-        return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + "\"";
     }
 }

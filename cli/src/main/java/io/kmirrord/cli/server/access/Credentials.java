@@ -4,6 +4,7 @@ package io.kmirrord.cli.server.access;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Json;
+import io.kmirrord.statetopic.kafka.Jaas;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
@@ -122,16 +122,10 @@ public record Credentials(String user, String secret, boolean bearer) {
         }
     }
 
+    /** With an octal escape for the dollar sign, a value cannot name a config provider, which would read a file. */
     private String jaas(Class<?> module) {
-        return module.getName() + " required username=" + quoted(user) + " password=" + quoted(secret) + ";";
-    }
-
-    /** With octal escapes, a value can neither end its string nor name a config provider, which would read a file. */
-    private static String quoted(String value) {
-        return value.codePoints()
-                .mapToObj(one ->
-                        one > 127 || Character.isLetterOrDigit(one) ? Character.toString(one) : "\\%03o".formatted(one))
-                .collect(Collectors.joining("", "\"", "\""));
+        return Jaas.entry(module.getName(), Map.of("username", user, "password", secret))
+                .replace("$", "\\044");
     }
 
     @Override

@@ -2,33 +2,30 @@
 package io.kmirrord.cli.server.http;
 
 import io.kmirrord.cli.io.CliError;
+import io.netty.handler.ipfilter.IpFilterRuleType;
+import io.netty.handler.ipfilter.IpSubnetFilterRule;
 import io.netty.util.NetUtil;
-import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.List;
 
 /** The proxies whose X-Forwarded-For header names the caller. It resolves no host name. Immutable. */
 public final class TrustedProxies {
-    private final List<Network> networks;
-
-    private record Network(int bytes, int hostBits, BigInteger prefix) {
-        boolean contains(byte[] address) {
-            return address.length == bytes
-                    && new BigInteger(1, address).shiftRight(hostBits).equals(prefix);
-        }
-    }
+    private final List<IpSubnetFilterRule> networks;
 
     /** Reads IP addresses and CIDR ranges, or throws CANNOT_SERVE. */
     public TrustedProxies(List<String> texts) {
         networks = texts.stream().map(TrustedProxies::network).toList();
     }
 
-    private static Network network(String text) {
+    private static IpSubnetFilterRule network(String text) {
         String[] parts = text.split("/", 2);
-        byte[] address = NetUtil.createByteArrayFromIpAddressString(parts[0]);
+        InetAddress address = NetUtil.createInetAddressFromIpAddressString(parts[0]);
         if (address != null && (parts.length == 1 || parts[1].matches("[0-9]{1,3}"))) {
-            int hostBits = parts.length == 1 ? 0 : address.length * Byte.SIZE - Integer.parseInt(parts[1]);
-            if (hostBits >= 0) {
-                return new Network(address.length, hostBits, new BigInteger(1, address).shiftRight(hostBits));
+            int bits = address.getAddress().length * Byte.SIZE;
+            int prefix = parts.length == 1 ? bits : Integer.parseInt(parts[1]);
+            if (prefix <= bits) {
+                return new IpSubnetFilterRule(address, prefix, IpFilterRuleType.ACCEPT);
             }
         }
         throw CliError.CANNOT_SERVE.withRemedy(
@@ -37,8 +34,9 @@ public final class TrustedProxies {
     }
 
     boolean contains(String address) {
-        byte[] bytes = NetUtil.createByteArrayFromIpAddressString(address);
-        return bytes != null && networks.stream().anyMatch(network -> network.contains(bytes));
+        InetAddress parsed = NetUtil.createInetAddressFromIpAddressString(address);
+        return parsed != null
+                && networks.stream().anyMatch(network -> network.matches(new InetSocketAddress(parsed, 0)));
     }
 
     /** Returns the last address that a trusted proxy has added. The caller can have written all earlier ones. */

@@ -6,6 +6,7 @@ import io.kmirrord.daemon.source.token.FileTokens;
 import io.kmirrord.daemon.source.token.MskTokens;
 import io.kmirrord.protocol.security.TokenLogin;
 import io.kmirrord.statemachine.settings.SettingsReader;
+import io.kmirrord.statetopic.kafka.Jaas;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.source.profile;
 
 import io.kmirrord.statemachine.settings.SettingsReader;
+import io.kmirrord.statetopic.kafka.Jaas;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

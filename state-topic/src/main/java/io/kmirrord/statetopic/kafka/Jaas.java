@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.kmirrord.daemon.source.profile;
+package io.kmirrord.statetopic.kafka;
 
 import java.util.Map;
 
 /** The text of {@code sasl.jaas.config}. Pure. */
-final class Jaas {
+public final class Jaas {
     private Jaas() {}
 
     /** Returns the entry of a login module with its options, whose values may hold any character. */
-    static String entry(String module, Map<String, String> options) {
+    public static String entry(String module, Map<String, String> options) {
         StringBuilder text = new StringBuilder(module).append(" required");
         options.forEach(
                 (name, value) -> text.append(' ').append(name).append('=').append(quoted(value)));
@@ -16,7 +16,7 @@ final class Jaas {
     }
 
     /** Quotes a value for the tokenizer of kafka-clients, in which a line break ends the text and a backslash escapes. */
-    private static String quoted(String value) {
+    public static String quoted(String value) {
         return '"'
                 + value.replace("\\", "\\\\")
                         .replace("\"", "\\\"")
