@@ -108,7 +108,7 @@
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Before the folder is filled: a jar of another version, left from an earlier build, must not be packed. -->
+            <!-- Before the folder is filled: a jar of an earlier build must not be packed, nor its package tested. -->
             <id>stale-jars</id>
             <phase>prepare-package</phase>
             <goals>
@@ -124,6 +124,7 @@
                   <directory>${project.build.directory}</directory>
                   <includes>
                     <include>*.cdx.json</include>
+                    <include>*.deb</include>
                     <include>*.tar.gz</include>
                   </includes>
                 </fileset>

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A partition that cannot be mirrored fails with a reason, and does not affect other partitions. */
-@Tag("invariant")
+@Tag("push")
 class PartitionFailureIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
