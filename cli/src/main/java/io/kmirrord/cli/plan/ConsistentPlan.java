@@ -29,7 +29,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the topics of a consistent failover, and builds its request. The coordinator writes the desired states. Pure.
@@ -148,8 +147,8 @@ public record ConsistentPlan(
         Set<String> own = Set.copyOf(names(topics, topic -> true));
         return new Selection(
                 names(topics, topic -> topic.state() != Desired.STOPPED),
-                names(topics, topic -> rewind(topic) != null),
-                names(topics, topic -> topic.state() == Desired.STOPPED && rewind(topic) == null),
+                names(topics, topic -> StopDetails.rewind(topic) != null),
+                names(topics, topic -> topic.state() == Desired.STOPPED && StopDetails.rewind(topic) == null),
                 names(
                         List.copyOf(facts.topics().values()),
                         topic -> topic.state() != Desired.STOPPED && !own.contains(topic.topic())));
@@ -254,7 +253,7 @@ public record ConsistentPlan(
     }
 
     static boolean isUnfinished(MirrorSnapshot facts, DesiredTopic topic) {
-        Rewind rewind = rewind(topic);
+        Rewind rewind = StopDetails.rewind(topic);
         if (rewind == null) {
             return false;
         }
@@ -264,10 +263,6 @@ public record ConsistentPlan(
                 || states.values().stream()
                         .anyMatch(state ->
                                 state.state() != StateName.STOPPED || state.id().generation() != topic.generation());
-    }
-
-    static @Nullable Rewind rewind(DesiredTopic topic) {
-        return topic.state() == Desired.STOPPED ? topic.desired().rewind() : null;
     }
 
     private static List<String> names(List<DesiredTopic> topics, Predicate<DesiredTopic> wanted) {

@@ -73,7 +73,7 @@ public record DesiredStatePlan(
                         && mayOverwrite(facts.statesOf(topic.topicId()).values()),
                 topic.desired().confirmCut(),
                 topic.desired().seenEnds(),
-                verb.stops() ? null : ConsistentPlan.rewind(topic),
+                verb.stops() ? null : StopDetails.rewind(topic),
                 offsetGap(facts, topic),
                 stamp);
     }

@@ -57,7 +57,7 @@ public record DrillRestart(MirrorSnapshot facts, List<String> topics) {
                                 generation,
                                 topic.getValue(),
                                 withoutSource,
-                                ConsistentPlan.rewind(desired(topic.getKey())),
+                                StopDetails.rewind(desired(topic.getKey())),
                                 nowMs)))
                 .toList();
     }

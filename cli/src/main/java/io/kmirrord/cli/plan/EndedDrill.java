@@ -68,7 +68,7 @@ public record EndedDrill(String mirror, List<String> topics, boolean hasOthers) 
                 topics.stream().sorted().toList(),
                 all.stream()
                         .filter(topic -> !topics.contains(topic.topic()) && !view.isDrilled(topic))
-                        .anyMatch(topic -> topic.state() != Desired.STOPPED || ConsistentPlan.rewind(topic) != null));
+                        .anyMatch(topic -> topic.state() != Desired.STOPPED || StopDetails.rewind(topic) != null));
     }
 
     /**

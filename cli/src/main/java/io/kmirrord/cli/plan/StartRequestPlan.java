@@ -113,7 +113,7 @@ public record StartRequestPlan(
                     // A partition that FAILED on its truncation is read-only, so it has no more records than it
                     // reported.
                     Map.of(),
-                    ConsistentPlan.rewind(desired),
+                    StopDetails.rewind(desired),
                     desired.desired().offsetGap(),
                     stamp));
             goals.add(Goal.fresh(

@@ -140,9 +140,14 @@ public record StopDetails(
                 : state.mark() - state.memory().offsetGaps().own() - Math.max(end, position.lmo());
     }
 
+    /** Returns the rewind with which a topic is to stop; null if it is not stopped, or keeps its tail. */
+    static @Nullable Rewind rewind(StateView.DesiredTopic topic) {
+        return topic.state() == Desired.STOPPED ? topic.desired().rewind() : null;
+    }
+
     /** Some of the markers of a consistent failover are COMMIT markers. */
     private static long aborted(StateView.DesiredTopic topic, Map.Entry<Integer, Recorded> partition) {
-        Rewind rewind = ConsistentPlan.rewind(topic);
+        Rewind rewind = rewind(topic);
         Rewind.Target target = rewind == null ? null : rewind.partitions().get(partition.getKey());
         return Math.max(
                 0,

@@ -25,7 +25,7 @@ public record ConfigReport(
         @Nullable String sourceClusterId,
         List<EffectiveSetting> effective,
         boolean matchesToolTopics)
-        implements Report {
+        implements Report, Verbatim {
 
     public static ConfigReport of(MirrorSnapshot facts) {
         var definition = facts.definition();

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record DiffReport(
         String mirror, List<String> subjects, List<Row> differences, List<NotRead> notRead, Map<String, Integer> more)
-        implements Report {
+        implements Report, Verbatim {
     private static final String ABSENT = "-";
 
     /**

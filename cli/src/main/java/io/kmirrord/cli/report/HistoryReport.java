@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Output of {@code history}. Immutable. */
-public record HistoryReport(List<Row> operations) {
+public record HistoryReport(List<Row> operations) implements Verbatim {
 
     /**
      * An operation.

@@ -79,8 +79,7 @@ final class MirrorText {
         mirror.stages()
                 .forEach(stage -> screen.closing("Stage" + StageText.topics(stage, mirror.stages()), stage.text()));
         if (!causes.isEmpty() && mirror.evidence().partitions().stream().anyMatch(PartitionEvidence::isActive)) {
-            screen.closing(
-                    PlanReport.LOST, Figure.of(mirror.assessment().loss()).text() + MoveFinding.uncounted(rows));
+            screen.closing(Screen.LOST, Figure.of(mirror.assessment().loss()).text() + MoveFinding.uncounted(rows));
         }
         next(causes).forEach(step -> screen.closing("Next", step));
         return screen.print();

@@ -83,7 +83,6 @@ public record PlanReport(
         @JsonIgnore MirrorReport assessed,
         @JsonIgnore List<String> notes)
         implements Report {
-    static final String LOST = "Lost in a failover now";
 
     /**
      * Builds the plan from the known state of a mirror.
@@ -196,7 +195,7 @@ public record PlanReport(
     public String print(boolean all) {
         if (topics.isEmpty() && !isPromotion() && !assessed.evidence().drilled().isEmpty()) {
             return verb + " " + mirror + " would make the drill permanent, with its test records"
-                    + System.lineSeparator() + LOST + ": " + loss.text() + "." + System.lineSeparator()
+                    + System.lineSeparator() + Screen.LOST + ": " + loss.text() + "." + System.lineSeparator()
                     + "Next: to remove the test records, first run `mirrorctl end-drill " + mirror
                     + "`, which needs no source.";
         }
@@ -251,7 +250,7 @@ public record PlanReport(
                 older(assessed, Set.of(SyncReason.OLDER_ON_SOURCE.name())).toList()));
         screen.facts(facts);
         screen.paragraph(table(all));
-        screen.closing(isPromotion() ? "Not replicated" : LOST, lost(rows));
+        screen.closing(isPromotion() ? "Not replicated" : Screen.LOST, lost(rows));
         screen.closing("Next", next());
         return screen.print();
     }

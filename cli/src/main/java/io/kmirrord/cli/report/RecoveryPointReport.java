@@ -82,7 +82,7 @@ public record RecoveryPointReport(
             lines.add("would stay read-only: " + (all ? String.join(", ", left) : Texts.some(left)));
         }
         screen.facts(lines);
-        screen.closing(PlanReport.LOST, loss.text() + plusTruncation(recoveryPoint) + MoveFinding.uncounted(rows));
+        screen.closing(Screen.LOST, loss.text() + plusTruncation(recoveryPoint) + MoveFinding.uncounted(rows));
         screen.closing(
                 "Next",
                 command == null ? ChangeText.proceeding(verb) : "to accept the recovery point, run `" + command + "`");

@@ -21,6 +21,9 @@ final class Screen {
     /** Items of a series, such as the rows of a table, that are listed without {@code --all}. */
     static final int SOME = 5;
 
+    /** The label of a predicted loss. */
+    static final String LOST = "Lost in a failover now";
+
     /** Leaves room for a prompt and progress lines on a terminal of 40 lines. */
     private static final int LINES = 31;
 

@@ -62,7 +62,7 @@ record SiteText(SiteReport report, boolean all) {
                             : "When the source is back, plan each failback, and run the command that the plan prints",
                     wayBack());
         }
-        screen.closing(report.preview() || report.drill() ? PlanReport.LOST : "Lost", lost());
+        screen.closing(report.preview() || report.drill() ? Screen.LOST : "Lost", lost());
         screen.closing("Next", withNext ? next() : "");
         return screen.print();
     }

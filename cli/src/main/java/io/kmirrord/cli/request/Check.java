@@ -5,7 +5,7 @@ import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.PermissionCheck;
-import io.kmirrord.cli.operation.mirror.MirrorQueries;
+import io.kmirrord.cli.operation.mirror.CheckRun;
 import io.kmirrord.cli.plan.CheckPlan;
 import io.kmirrord.cli.report.Report;
 import java.time.Duration;
@@ -33,6 +33,6 @@ public record Check(Duration timeout, boolean strict) implements Request<Report>
         // The mirror's definition is unknown to a caller that cannot read the state topic.
         CheckPlan unknown = new CheckPlan(call.mirror(), Map.of(), List.of(), List.of());
         Destination destination = PermissionCheck.of(call, unknown, List.of()).explaining(state::get);
-        return new MirrorQueries(call).check(destination, timeout, strict);
+        return new CheckRun(call, destination, timeout).run(strict);
     }
 }

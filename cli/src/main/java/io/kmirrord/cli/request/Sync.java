@@ -4,7 +4,7 @@ package io.kmirrord.cli.request;
 import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
-import io.kmirrord.cli.operation.mirror.MirrorChanges;
+import io.kmirrord.cli.operation.mirror.SyncRun;
 import io.kmirrord.cli.report.Report;
 
 /** A request to run discovery and every sync immediately. */
@@ -21,6 +21,6 @@ public record Sync(ChangeMode mode) implements Request<Report> {
 
     @Override
     public Report run(Invocation call, LazyState state, Consent consent) {
-        return new MirrorChanges(call, mode).sync(state.get());
+        return new SyncRun(call, mode).run(state.get());
     }
 }

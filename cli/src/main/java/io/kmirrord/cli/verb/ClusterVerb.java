@@ -8,10 +8,8 @@ import io.kmirrord.cli.io.OutputFormat;
 import io.kmirrord.cli.io.VersionProvider;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.report.ClusterReport;
-import io.kmirrord.cli.report.ConfigReport;
-import io.kmirrord.cli.report.DiffReport;
-import io.kmirrord.cli.report.HistoryReport;
 import io.kmirrord.cli.report.Report;
+import io.kmirrord.cli.report.Verbatim;
 import io.kmirrord.cli.request.Field;
 import io.kmirrord.statemachine.settings.Commands;
 import java.util.List;
@@ -95,10 +93,7 @@ abstract class ClusterVerb implements Callable<Integer> {
         if (document instanceof ClusterReport other) {
             result = Commands.on(other.cluster(), result);
         }
-        boolean data = format.isDocument()
-                || document instanceof ConfigReport
-                || document instanceof DiffReport
-                || document instanceof HistoryReport;
+        boolean data = format.isDocument() || document instanceof Verbatim;
         context().console().result(format, data ? result : addressed(result));
     }
 

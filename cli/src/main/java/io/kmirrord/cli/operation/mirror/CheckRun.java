@@ -40,8 +40,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Has the daemons test the source while the coordinator evaluates the readiness for a disaster. For one thread; blocks. */
-record CheckRun(Invocation call, Destination destination, Duration timeout) {
-    CheckReport run(boolean strict) {
+public record CheckRun(Invocation call, Destination destination, Duration timeout) {
+    /** With {@code strict}, an open or unknown item of the readiness report fails the check. */
+    public CheckReport run(boolean strict) {
         CheckPlan plan = destination.readToEnd(view -> CheckPlan.of(view, call.mirror()));
         Collection<StateView.DesiredTopic> topics =
                 destination.read(view -> view.topics(call.mirror()).values());

@@ -10,20 +10,15 @@ import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.PermissionCheck;
-import io.kmirrord.cli.operation.Requests;
 import io.kmirrord.cli.operation.SourceCheckRequest;
 import io.kmirrord.cli.plan.ConfigEditPlan;
 import io.kmirrord.cli.plan.CreatePlan;
 import io.kmirrord.cli.plan.DeletePlan;
 import io.kmirrord.cli.plan.Stamp;
-import io.kmirrord.cli.plan.StateQuota;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.ConfigReport;
 import io.kmirrord.cli.report.FailedCheckReport;
 import io.kmirrord.cli.report.Report;
-import io.kmirrord.cli.report.SyncNowReport;
-import io.kmirrord.statemachine.view.DaemonRequest.SyncRequest;
-import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.List;
 import java.util.Map;
@@ -103,25 +98,5 @@ public record MirrorChanges(Invocation call, ChangeMode change) {
         }
         return new Change(call, change, "delete", call.mirror(), stamp)
                 .run(destination, view -> plan.decide(view, stamp));
-    }
-
-    /** Has the coordinator run discovery and every sync now. */
-    public SyncNowReport sync(Destination destination) {
-        Stamp stamp = call.stamp();
-        var carried = new Change(call, change, "sync", call.mirror(), stamp);
-        Requests requests = new Requests(call, destination, call.mirror(), change.timeout());
-        long expiresMs = requests.expiresMs();
-        var _ = destination.readToEnd(view -> MirrorSnapshot.definition(view, call.mirror()));
-        destination
-                .read(view -> StateQuota.of(view, call.mirror(), stamp.nowMs()))
-                .require();
-        RecordKey.Request key = requests.send(
-                stamp.operationId(), new SyncRequest(expiresMs), stamp.operation(call.mirror(), "sync", List.of()));
-        var outcome = requests.require(
-                "sync", carried.waiter(destination), key, expiresMs, message -> List.of(carried.notDone(message)));
-        var report = SyncNowReport.of(call.mirror(), outcome);
-        destination.write(List.of(stamp.outcome(
-                call.mirror(), outcome.done(), report.summary(), call.clock().millis(), Map.of())));
-        return report;
     }
 }

@@ -7,7 +7,6 @@ import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.plan.Patterns;
-import io.kmirrord.cli.report.CheckReport;
 import io.kmirrord.cli.report.DescribeReport;
 import io.kmirrord.cli.report.FollowUps;
 import io.kmirrord.cli.report.LagReport;
@@ -16,7 +15,6 @@ import io.kmirrord.cli.report.MirrorReport;
 import io.kmirrord.cli.report.RpoLimitsReport;
 import io.kmirrord.cli.report.SwitchoverReport;
 import io.kmirrord.statetopic.TopicPatterns;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,10 +61,5 @@ public record MirrorQueries(Invocation call) {
                         destination, Optional.of(call.mirror()), patterns, call.heartbeats(destination))
                 .get(0);
         return LagReport.of(report, call.clock().millis());
-    }
-
-    /** Has every daemon test the source, and reports the readiness; with {@code strict}, an open or unknown item of the readiness report fails the check. */
-    public CheckReport check(Destination destination, Duration timeout, boolean strict) {
-        return new CheckRun(call, destination, timeout).run(strict);
     }
 }

@@ -33,6 +33,9 @@ import java.util.stream.Collectors;
 
 /** Has a mirror's coordinator start topics, or preview their start. For one thread; blocks. */
 public record StartRun(Change carried, Destination destination) {
+    /** The other command that requests a start under its own name. */
+    static final String END_DRILL = "end-drill";
+
     /** A request may wait this long for a daemon, even if the command does not. */
     private static final long REQUEST_LIVES_MS = 600_000;
 
@@ -143,7 +146,7 @@ public record StartRun(Change carried, Destination destination) {
 
     private RecordValue.Outcome answer(Waiter waiter, RecordKey.Request request, long expiresMs) {
         // A reversal starts a different mirror from the one that its command names.
-        String name = carried.name().equals(EndDrillRun.VERB) ? carried.name() : "start";
+        String name = carried.name().equals(END_DRILL) ? carried.name() : "start";
         RecordValue.Outcome outcome =
                 requests().require(name, waiter, request, expiresMs, message -> List.of(carried.notDone(message)));
         if (!outcome.done()) {
