@@ -36,6 +36,9 @@ final class HelpLayout extends Help {
     /** The options that only {@code help --all} describes. */
     private static final Set<String> RARE = Set.of("--state-topic", "--progress-topic");
 
+    /** The commands whose help omits {@code --dry-run}, so that it teaches {@code plan} as their only preview. */
+    private static final Set<String> PLANNED = Set.of("failover", "failback", "switchover", "promote");
+
     private final CommandSpec command;
 
     HelpLayout(CommandSpec command, ColorScheme colors) {
@@ -87,6 +90,10 @@ final class HelpLayout extends Help {
         return common != null && Arrays.equals(common.description(), option.description());
     }
 
+    private boolean isLeftToPlan(OptionSpec option) {
+        return option.longestName().equals("--dry-run") && PLANNED.contains(command.name());
+    }
+
     private boolean listsAll() {
         CommandLine help = command.subcommands().get(HELP);
         return help != null
@@ -112,7 +119,7 @@ final class HelpLayout extends Help {
             return super.optionList();
         }
         List<OptionSpec> shown = command.options().stream()
-                .filter(option -> !option.hidden())
+                .filter(option -> !option.hidden() && !isLeftToPlan(option))
                 .filter(option -> isRoot() ? listsAll() || !RARE.contains(option.longestName()) : !isCommon(option))
                 .toList();
         String list = optionListExcludingGroups(new ArrayList<>(shown));

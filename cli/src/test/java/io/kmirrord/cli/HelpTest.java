@@ -130,10 +130,16 @@ final class HelpTest {
     @Test
     void everyOptionIsInTheHelpOfItsCommandOrAmongTheCommonOnes() {
         String common = help("help", "--all");
+        // Their help leaves the preview to plan.
+        Set<String> moves = Objects.requireNonNull(root().getSubcommands().get("plan"))
+                .getSubcommands()
+                .keySet();
 
         assertThat(below(root())).allSatisfy(command -> {
             String own = command.commandLine().getUsageMessage();
+            boolean planned = moves.contains(command.name());
             assertThat(command.options())
+                    .filteredOn(option -> !(planned && option.longestName().equals("--dry-run")))
                     .filteredOn(option -> !option.hidden() && !own.contains(option.longestName()))
                     .allMatch(option -> own.contains("Common options") && common.contains(option.longestName()));
         });

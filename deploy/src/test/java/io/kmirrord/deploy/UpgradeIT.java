@@ -32,6 +32,9 @@ final class UpgradeIT {
             List.of("/etc/kmirrord/jvm.options", "/etc/kmirrord/bridge.properties");
     private static final String PURGE = "apt-get purge --yes kmirrord-bridge";
 
+    /** A page of the previous release's manual, and so no input of this shard. */
+    private static final String PREVIOUS_GUIDE = "start/first-mirror.md";
+
     @TempDir
     Path folder;
 
@@ -72,7 +75,7 @@ final class UpgradeIT {
                     StandardCopyOption.REPLACE_EXISTING);
         }
         Guide.install(east, false, release.resolve("docs"));
-        new Guide(east.host(), false, release.resolve("docs")).follow("start/first-mirror.md", Map.of());
+        new Guide(east.host(), false, release.resolve("docs")).follow(PREVIOUS_GUIDE, Map.of());
     }
 
     private void upgrade(Guide operator, KafkaHost east) throws Exception {
