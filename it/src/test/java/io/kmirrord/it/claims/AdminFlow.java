@@ -161,7 +161,7 @@ final class AdminFlow {
         String local = standby.cluster().local(topic);
         if (Operator.elements(operator.describe().path("topics")).stream()
                 .anyMatch(described -> Flow.replicates(described, local))) {
-            operator.run("stop", "--topics", local, "--yes", "--accept", Operator.TORN);
+            operator.run("stop", "--topics", local, "--yes");
         }
     }
 

@@ -49,11 +49,21 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         if (step.choice() % 2 == 0) {
             audit.plannedLoss();
         }
+        // Only west can be cut off.
+        String source = flow.active().cluster().name();
         faults.cutOffSource();
+        faults.testbed().blind(source);
         flow.write(topic -> true, List.of(Duration.ZERO));
         Map<String, TopicRules> before = TopicRules.of(flow.active().cluster());
-        Prediction prediction = Prediction.before(flow.operator(), "failover", "--accept", Operator.TORN);
-        Console result = flow.operator().run("failover", "--yes", "--accept", Operator.TORN, "-o", "json");
+        Prediction prediction = Prediction.before(flow.operator(), "failover");
+        Consents consents = Consents.give(
+                more -> flow.operator().run("failover", words(List.of("--yes", "-o", "json"), more)), withheld -> {
+                    if (source.equals("west") || !Consents.isBesideRunningSource(withheld)) {
+                        flow.history().violation("failover asks for a consent without a cause");
+                    }
+                    audit.onlyActiveIsWritable("a rejected failover");
+                });
+        Console result = consents.last();
         check(prediction, result, List.of());
         faults.repair();
         if (!hasMoved("failover", result)) {
@@ -61,6 +71,11 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         }
         flow.clients().failedOver(flow.standby().cluster());
         audit.opened("failover", result, before, damage -> flow.isUnseen(damage.topic()));
+        new OneWriter(
+                        flow.operator(),
+                        source,
+                        flow.standby().cluster().local(flow.scenario().topic(0)))
+                .check(consents.insists(), audit::standbyAcceptsWrites);
         return true;
     }
 

@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -218,10 +219,34 @@ final class Advice {
     }
 
     /** A command without a cluster is for the one that printed it. */
-    private static List<String> on(String cluster, List<String> words) {
+    static List<String> on(String cluster, List<String> words) {
         return words.contains("--cluster") || words.contains("--bootstrap-server")
                 ? words
                 : join(List.of("--cluster", cluster), words);
+    }
+
+    /** Returns whether a line with {@code --cluster} can change something. */
+    boolean changes(List<String> words) {
+        return parse(words).changes();
+    }
+
+    /** Adds an option to a line, if its command has that option and the line lacks it. */
+    List<String> adding(List<String> words, String... option) {
+        OptionSpec known = parser.parseArgs(words.toArray(String[]::new))
+                .asCommandLineList()
+                .getLast()
+                .getCommandSpec()
+                .findOption(option[0]);
+        return known == null || known.hidden() || words.contains(option[0]) ? words : join(words, List.of(option));
+    }
+
+    /** Returns the names of all commands, such as {@code plan failover}. */
+    List<String> commands() {
+        return parser.getSubcommands().values().stream()
+                .flatMap(command -> command.getSubcommands().isEmpty()
+                        ? Stream.of(command.getCommandName())
+                        : command.getSubcommands().keySet().stream().map(sub -> command.getCommandName() + " " + sub))
+                .toList();
     }
 
     private Parsed parse(List<String> words) {

@@ -7,7 +7,6 @@ import io.kmirrord.it.fixture.Console;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 
@@ -129,12 +128,13 @@ record Audit(AdminFlow flow) {
     /** The active cluster must accept writes, and the standby must reject them for the topic that the administrator never changes. */
     void onlyActiveIsWritable(String event) {
         flow.write(topic -> true, List.of(Duration.ZERO));
-        Map<String, TopicRules> unchanged = TopicRules.of(flow.standby().cluster());
-        unchanged.keySet().retainAll(Set.of(flow.scenario().topic(0)));
-        if (new PlainClients()
-                .write(flow.standby().cluster(), unchanged, List.of(Duration.ZERO))
-                .isEmpty()) {
+        if (standbyAcceptsWrites()) {
             flow.history().violation("the standby accepts writes after " + event);
         }
+    }
+
+    boolean standbyAcceptsWrites() {
+        return Writers.accepts(
+                flow.standby().cluster(), new TopicPartition(flow.scenario().topic(0), 0));
     }
 }

@@ -151,7 +151,7 @@ record Checker(Flow flow) {
         }
     }
 
-    /** After a consistent failover, a {@code read_committed} application finds all records of a transaction or none. */
+    /** After a failover without the consent to torn transactions, a {@code read_committed} application finds all records of a transaction or none. */
     void transactionsAreWhole() {
         Map<Position, String> visible = flow.destination().records(IsolationLevel.READ_COMMITTED);
         for (List<Written> transaction : flow.ledger().transactions()) {
@@ -159,7 +159,7 @@ record Checker(Flow flow) {
                     .filter(written -> written.value().equals(visible.get(written.position())))
                     .count();
             if (found != 0 && found != transaction.size()) {
-                flow.violation("failover --consistent keeps %d of the %d records of the transaction that starts at %s"
+                flow.violation("failover keeps %d of the %d records of the transaction that starts at %s"
                         .formatted(found, transaction.size(), transaction.get(0).position()));
             }
         }

@@ -36,7 +36,11 @@ final class ClaimsIT {
     /** The same for {@link OutageScenarioTest}. */
     static final String OUTAGE_SEEDS = "2000009483,2000159834,2000000871,2000409614,2001506652,2000003321";
 
-    /** New seeds come in runs of one layout, because a change of layout starts new clusters. All but the last have another administrator. */
+    /** The same for {@link TwoOperatorScenarioTest}. */
+    static final String TWO_OPERATOR_SEEDS =
+            "3000069034,3000238823,3000018556,3000015956,3000001913,3000001476,3000145417";
+
+    /** New seeds come in runs of one layout, because a change of layout starts new clusters. Of each, five have another administrator and four a second operator. */
     private static final int RUN = 10;
 
     @RegisterExtension
@@ -47,7 +51,9 @@ final class ClaimsIT {
 
     static Stream<Long> seeds() {
         Long minutes = Long.getLong("claims.minutes");
-        String pinned = minutes == null ? String.join(",", share(SEEDS), share(ADMIN_SEEDS), share(OUTAGE_SEEDS)) : "";
+        String pinned = minutes == null
+                ? String.join(",", share(SEEDS), share(ADMIN_SEEDS), share(OUTAGE_SEEDS), share(TWO_OPERATOR_SEEDS))
+                : "";
         Stream<Long> selected = Stream.of(
                         System.getProperty("claims.seeds", pinned).split(","))
                 .filter(seed -> !seed.isEmpty())
@@ -70,21 +76,27 @@ final class ClaimsIT {
         int first = random.nextInt(layouts.size());
         return Stream.iterate(first * RUN, round -> round + 1)
                 .takeWhile(round -> System.nanoTime() - deadline < 0)
-                .map(round -> newSeed(random, layouts.get(round / RUN % layouts.size()), round % RUN < RUN - 1));
+                .map(round -> newSeed(random, layouts.get(round / RUN % layouts.size()), round % RUN));
     }
 
-    private static long newSeed(SplittableRandom random, Layout layout, boolean administered) {
+    private static long newSeed(SplittableRandom random, Layout layout, int place) {
         if (layout == Layout.THREE_TO_THREE) {
             return OutageScenario.FIRST_SEED + random.nextLong(AdminScenario.FIRST_SEED);
         }
-        long lowest = administered ? AdminScenario.FIRST_SEED : 0;
-        return LongStream.generate(() -> lowest + random.nextLong(AdminScenario.FIRST_SEED))
-                .filter(seed -> Scenario.of(seed).layout() == layout)
+        long lowest = place == RUN - 1 ? 0 : AdminScenario.FIRST_SEED;
+        long first = place % 2 == 1 && lowest > 0 && layout != Layout.ONE_TO_TIERED
+                ? TwoOperatorScenario.FIRST_SEED
+                : lowest;
+        return LongStream.generate(() -> first + random.nextLong(AdminScenario.FIRST_SEED))
+                .filter(seed -> layout(seed) == layout)
                 .findFirst()
                 .orElseThrow();
     }
 
     private static Layout layout(long seed) {
+        if (seed >= TwoOperatorScenario.FIRST_SEED) {
+            return TwoOperatorScenario.of(seed).layout();
+        }
         return seed >= OutageScenario.FIRST_SEED
                 ? Layout.THREE_TO_THREE
                 : Scenario.of(seed).layout();
@@ -94,7 +106,7 @@ final class ClaimsIT {
     @MethodSource("seeds")
     void everyClaimIsTrue(long seed) {
         boolean fillsDisk =
-                seed >= OutageScenario.FIRST_SEED && OutageScenario.of(seed).has(OutageScenario.Trouble.FULL_DISK);
+                layout(seed) == Layout.THREE_TO_THREE && OutageScenario.of(seed).has(OutageScenario.Trouble.FULL_DISK);
         assumeTrue(!fillsDisk || Volume.canMount(), "only root can mount the volume that this seed fills");
         Testbed testbed = take(layout(seed));
         History history = new History(seed);
@@ -112,6 +124,13 @@ final class ClaimsIT {
     }
 
     private static void play(long seed, Testbed testbed, History history) {
+        testbed.connect();
+        if (seed >= TwoOperatorScenario.FIRST_SEED) {
+            try (TwoOperatorRound round = new TwoOperatorRound(TwoOperatorScenario.of(seed), testbed, history)) {
+                round.play();
+            }
+            return;
+        }
         if (seed >= OutageScenario.FIRST_SEED) {
             try (OutageRound round = new OutageRound(OutageScenario.of(seed), testbed, history)) {
                 round.play();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.it.claims;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -28,24 +27,33 @@ final class Conservation {
         StringBuilder salvaged = new StringBuilder();
         for (Observer cluster : List.of(flow.source(), flow.destination())) {
             found.addAll(cluster.records(IsolationLevel.READ_UNCOMMITTED).values());
-            JsonNode list = flow.operator().of(cluster.name(), flow.name()).report("salvage", "list");
-            for (JsonNode salvage : list.path("salvages")) {
-                if (salvage.path("topic").asText().startsWith(cluster.local(flow.name() + "-"))) {
-                    salvaged.append(read(Path.of(salvage.path("path").asText())));
-                }
-            }
+            salvaged.append(
+                    salvaged(flow.operator().of(cluster.name(), flow.name()), cluster.local(flow.name() + "-")));
         }
-        Map<String, List<Long>> lost = flow.ledger().conserved().stream()
-                .filter(written -> !found.contains(written.value()) && salvaged.indexOf(written.value()) < 0)
+        Map<String, List<Long>> lost = lost(flow.ledger().conserved(), found, salvaged.toString());
+        if (!lost.isEmpty()) {
+            flow.violation("acknowledged records are on neither cluster and in no salvage: " + lost);
+        }
+    }
+
+    /** Returns the content of the salvages that a cluster lists for the topics with a prefix. */
+    static String salvaged(Operator operator, String prefix) {
+        return Operator.elements(operator.report("salvage", "list").path("salvages")).stream()
+                .filter(salvage -> salvage.path("topic").asText().startsWith(prefix))
+                .map(salvage -> read(Path.of(salvage.path("path").asText())))
+                .collect(Collectors.joining());
+    }
+
+    /** Returns the offsets, by partition, of the records whose values were neither found nor salvaged. */
+    static Map<String, List<Long>> lost(List<Ledger.Written> owed, Set<String> found, String salvaged) {
+        return owed.stream()
+                .filter(written -> !found.contains(written.value()) && !salvaged.contains(written.value()))
                 .map(Ledger.Written::position)
                 .sorted(Comparator.comparingLong(Ledger.Position::offset))
                 .collect(Collectors.groupingBy(
                         position -> position.partition().toString(),
                         TreeMap::new,
                         Collectors.mapping(Ledger.Position::offset, Collectors.toList())));
-        if (!lost.isEmpty()) {
-            flow.violation("acknowledged records are on neither cluster and in no salvage: " + lost);
-        }
     }
 
     /** The batches are not compressed, so the file contains each value as it was written. */

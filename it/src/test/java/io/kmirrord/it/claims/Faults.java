@@ -29,6 +29,7 @@ record Faults(Testbed testbed) {
 
     void cutOffSource() {
         testbed.links().values().forEach(Faults::cutOff);
+        testbed.blind("west");
     }
 
     private static void cutOff(FaultLink link) {
@@ -70,6 +71,7 @@ record Faults(Testbed testbed) {
 
     void repair() {
         testbed.links().values().forEach(FaultLink::heal);
+        testbed.connect();
         Quotas.limitConsumers(testbed.west().offsets().admin(), null);
         restartProcesses();
     }

@@ -68,8 +68,6 @@ record FirstStart(Flow flow, Testbed testbed) {
                 testbed.addressMap(),
                 "groups.include",
                 operator.mirror() + "-.*",
-                "consistent.failover",
-                "false",
                 "retry.max.backoff.ms",
                 "2000"));
         for (Option option : Option.values()) {

@@ -3,10 +3,12 @@ package io.kmirrord.it.claims;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kmirrord.it.fixture.Site;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
 
 /** One set of topics and groups, and the mirror that replicates them in the current direction. Not thread-safe. */
 final class Flow implements AutoCloseable {
@@ -19,7 +21,9 @@ final class Flow implements AutoCloseable {
     private Observer source;
     private Observer destination;
     private Operator operator;
+    private final Set<String> transactional = new HashSet<>();
     private boolean mirrored = true;
+    private boolean failedOver;
     private boolean recordingMayBeYounger;
 
     /** The name is that of the mirror on east; with a dash, it starts the names of all topics and groups. */
@@ -101,6 +105,24 @@ final class Flow implements AutoCloseable {
 
     void stopped() {
         mirrored = false;
+    }
+
+    void failedOver() {
+        stopped();
+        failedOver = true;
+    }
+
+    boolean isFailedOver() {
+        return failedOver;
+    }
+
+    void writeInTransaction(TopicPartition partition) {
+        transactional.add(partition.topic());
+        writers().writeInTransaction(partition);
+    }
+
+    boolean hasTransactions(String topic) {
+        return transactional.contains(topic);
     }
 
     boolean isReversed() {

@@ -71,9 +71,9 @@ final class LimitedTopic {
     }
 
     /** Compares the bound in the report of a failover with the records that the destination lacks. */
-    void checkBound(JsonNode report, boolean consistent) {
+    void checkBound(JsonNode report) {
         String key = "RPO limit " + limit.toSeconds() + " s";
-        if (consistent && report.path("details").has(key + ", plus the truncation")) {
+        if (flow.has(Option.CONSISTENT) && report.path("details").has(key + ", plus the truncation")) {
             return;
         }
         if (!report.path("details").has(key)) {

@@ -4,6 +4,7 @@ package io.kmirrord.it.claims;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kmirrord.it.claims.Damage.Harm;
 import io.kmirrord.it.claims.Ledger.Position;
+import io.kmirrord.it.claims.Ledger.Written;
 import io.kmirrord.it.fixture.Console;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ record Moves(Flow flow, Faults faults) {
     static final List<String> KILL_POINTS =
             List.of(": closing", "committing", COMMITTED, COMMITTED, "is writable", "starting mirror");
 
+    private static final String[] FAILOVER = {"--yes", "--timeout", "3m", "-o", "json"};
     private static final int REJECTED = 3;
     private static final int PARTIAL_SUCCESS = 7;
     private static final int REOPENED = 8;
@@ -51,41 +53,66 @@ record Moves(Flow flow, Faults faults) {
         flow.writers().burst(flow.applications().first(), 25);
         flow.checker().plannedLoss();
         faults.restartProcesses();
-        // A consistent failover may be rejected, and the plain one remains available then.
-        int exitCode = REJECTED;
-        if (flow.has(Option.CONSISTENT)) {
-            exitCode = runFailover("failover --consistent");
+        // All sets or none may be rejected, and the default remains available then.
+        Console result = flow.has(Option.CONSISTENT) ? predicted("failover --consistent", FAILOVER) : null;
+        boolean consistent = result != null && result.exitCode() != REJECTED;
+        boolean tears = false;
+        if (result == null || !consistent) {
+            Prediction prediction = Prediction.before(flow.operator(), "failover");
+            Consents consents = Consents.give(
+                    more -> prediction.check(flow.operator().run("failover", Consents.with(List.of(FAILOVER), more))),
+                    this::checkWithheld);
+            result = consents.last();
+            tears = consents.tears();
         }
-        if (exitCode == 0) {
+        checkFailover(result);
+        if (!tears) {
             flow.checker().transactionsAreWhole();
             overtaking.ifPresent(Overtaking::check);
-        } else if (exitCode == REJECTED) {
-            exitCode = flow.has(Option.CONSISTENT)
-                    ? runFailover("failover", "--accept", Operator.TORN)
-                    : runFailover("failover");
-        }
-        if (exitCode != 0 && exitCode != PARTIAL_SUCCESS) {
-            flow.violation("failover exits with " + exitCode + " although the destination is complete");
         }
         new OpenedLogs(flow::has, flow.source(), flow.destination(), flow::violation)
                 .afterFailover(flow.applications().first());
         flow.writers().finish();
         flow.ledger().failedOver(flow.destination().records(IsolationLevel.READ_COMMITTED));
-        flow.stopped();
+        flow.failedOver();
     }
 
-    private int runFailover(String command, String... consent) {
-        List<String> options = new ArrayList<>(List.of("--yes", "--timeout", "3m", "-o", "json"));
-        options.addAll(List.of(consent));
-        Console result = predicted(command, options.toArray(String[]::new));
+    /** Only topics that transactions or an order connect may wait for a consent, and they must then reject writes. */
+    private void checkWithheld(Console result) {
+        if (Consents.isBesideRunningSource(result)) {
+            flow.violation("failover is rejected although the source is cut off");
+        }
+        for (TopicPartition partition : flow.destination().partitions()) {
+            String topic = partition.topic();
+            if (!Consents.readOnly(result).contains(flow.destination().local(topic))) {
+                continue;
+            }
+            if (!flow.hasTransactions(topic) && !flow.has(Option.ORDERED)) {
+                flow.violation("failover leaves " + topic + " read-only, which has had no transaction");
+            }
+            if (flow.writers().isAccepted(flow.destination(), partition)) {
+                flow.violation("failover reports " + topic + " as read-only, but it accepts a write");
+            }
+        }
+    }
+
+    private void checkFailover(Console result) {
         if (result.exitCode() == 0) {
-            flow.limited()
-                    .ifPresent(topic -> topic.checkBound(Operator.json(result), command.endsWith("--consistent")));
+            flow.limited().ifPresent(topic -> topic.checkBound(Operator.json(result)));
+        } else if (result.exitCode() != PARTIAL_SUCCESS
+                || Consents.leavesReadOnly(result)
+                || !namesMissingTopic(Operator.json(result))) {
+            flow.violation("failover exits with " + result.exitCode() + " although the destination is complete");
         }
-        if (result.exitCode() == PARTIAL_SUCCESS && !namesMissingTopic(Operator.json(result))) {
-            flow.violation(command + " exits with 7 although the destination is complete");
-        }
-        return result.exitCode();
+    }
+
+    private void checkSourceCloses() {
+        TopicPartition first = flow.applications().first();
+        new OneWriter(flow.operator(), flow.source().name(), first.topic()).check(false, () -> {
+            Optional<Written> late = flow.writers().tryOnce(flow.source(), first);
+            late.ifPresent(one -> flow.ledger().setAside((_, value) -> value.equals(one.value())));
+            return late.isPresent();
+        });
     }
 
     /** A mirror that is disconnected from its source does not learn that a missing topic has since been deleted. */
@@ -101,6 +128,9 @@ record Moves(Flow flow, Faults faults) {
     /** Makes the source a mirror of the destination, after a promotion or failover. */
     void failback() {
         faults.repair();
+        if (flow.isFailedOver()) {
+            checkSourceCloses();
+        }
         Observer active = flow.destination();
         flow.applications().moveTo(active);
         for (String topic : flow.applications().topics()) {

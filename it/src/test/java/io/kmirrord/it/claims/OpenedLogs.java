@@ -14,18 +14,17 @@ import org.apache.kafka.common.TopicPartition;
  * @param former the cluster that the applications leave
  */
 record OpenedLogs(Predicate<Option> options, Observer former, Observer opened, Consumer<String> violation) {
-    /** Without a mark, a lossless move adds nothing to the log, so a reader that waits for its last offset is satisfied as before. */
+    /** A lossless move adds nothing to the log, so a reader that waits for its last offset is satisfied as before. */
     void afterPlannedMove(TopicPartition partition) {
-        if (options.test(Option.UNMARKED)
-                && !opened.records(IsolationLevel.READ_UNCOMMITTED)
-                        .containsKey(new Position(partition, end(opened, partition) - 1))) {
-            violation.accept("no consumer receives the last offset of " + partition + ", which is unmarked");
+        if (!opened.records(IsolationLevel.READ_UNCOMMITTED)
+                .containsKey(new Position(partition, end(opened, partition) - 1))) {
+            violation.accept("after a planned move, no consumer receives the last offset of " + partition);
         }
     }
 
-    /** With a gap, no offset that the source has assigned is assigned again. */
+    /** Unless the operator has forbidden the marks of a gap, no offset that the source has assigned is assigned again. */
     void afterFailover(TopicPartition partition) {
-        if (options.test(Option.OFFSET_GAP) && end(opened, partition) < end(former, partition)) {
+        if (!options.test(Option.UNMARKED) && end(opened, partition) < end(former, partition)) {
             violation.accept("despite its gap, %s opens at %d, below the source's %d"
                     .formatted(partition, end(opened, partition), end(former, partition)));
         }

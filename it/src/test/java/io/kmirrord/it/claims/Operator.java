@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
 
 /** Runs {@code mirrorctl} for one mirror of a named cluster, enters each command and its output in the history, and checks the printed commands. */
@@ -33,38 +34,41 @@ record Operator(Path namedClusters, String cluster, String mirror, History histo
 
     /** As {@link #run}; the command waits while the listener handles a progress line. */
     Console runWith(Consumer<String> listener, String command, String... options) {
-        return recorded(command, options, execute(listener, line(command, options)));
+        return runLine(listener, line(command, options));
     }
 
     /** Ends the command at the first progress line that contains a text; returns the result if it ended without that line. */
     Optional<Console> runUntil(String progress, String command, String... options) {
+        return runUntil(text -> text.contains(progress), line(command, options));
+    }
+
+    /** As the other overload, for a line that names its mirror if it has one. */
+    Optional<Console> runUntil(Predicate<String> last, List<String> line) {
+        StringBuilder printed = new StringBuilder();
         Consumer<String> killer = text -> {
-            if (text.contains(progress)) {
+            printed.append(text);
+            if (last.test(text)) {
                 throw new Killed();
             }
         };
         try {
-            return Optional.of(runWith(killer, command, options));
+            return Optional.of(runLine(killer, line));
         } catch (Killed e) {
-            history.add("mirrorctl --cluster %s %s %s: killed at '%s'".formatted(cluster, command, mirror, progress));
+            history.add("mirrorctl --cluster %s %s: killed%n%s".formatted(cluster, String.join(" ", line), printed));
             return Optional.empty();
         }
     }
 
-    private Console recorded(String command, String[] options, Console result) {
+    private Console runLine(Consumer<String> listener, List<String> line) {
+        Console result = execute(listener, line);
         history.add("mirrorctl --cluster %s %s: exit %d%n%s%s"
                 .formatted(
                         cluster,
-                        String.join(" ", line(command, options)),
+                        String.join(" ", line),
                         result.exitCode(),
                         result.err(),
                         result.out().startsWith("{") ? json(result) : result.out()));
-        if (result.exitCode() == INTERNAL_ERROR || result.exitCode() == USAGE_ERROR) {
-            history.violation(command + " exits with " + result.exitCode() + ": " + result.err());
-        } else {
-            checkAdvice(line(command, options), result);
-        }
-        return result;
+        return checked(line, result);
     }
 
     /** Returns what {@code describe} says of the mirror. For polling, so it is not recorded. */
@@ -76,17 +80,21 @@ record Operator(Path namedClusters, String cluster, String mirror, History histo
     JsonNode report(String... words) {
         List<String> line = new ArrayList<>(List.of(words));
         line.addAll(List.of("-o", "json"));
-        Console result = execute(text -> {}, line);
+        return json(checked(line, execute(text -> {}, line)));
+    }
+
+    private Console checked(List<String> line, Console result) {
         if (result.exitCode() == INTERNAL_ERROR || result.exitCode() == USAGE_ERROR) {
             history.violation(line + " exits with " + result.exitCode() + ": " + result.err() + result.out());
         } else {
-            checkAdvice(line, result);
+            history.advice().check(cluster, line, result, this::quietly);
         }
-        return json(result);
+        return result;
     }
 
-    private void checkAdvice(List<String> line, Console result) {
-        history.advice().check(cluster, line, result, arguments -> mirrorctl(text -> {}, arguments));
+    /** Runs a complete command line, which is neither recorded nor checked. */
+    Console quietly(List<String> arguments) {
+        return mirrorctl(text -> {}, arguments);
     }
 
     Operator of(String otherCluster, String otherMirror) {
@@ -107,7 +115,7 @@ record Operator(Path namedClusters, String cluster, String mirror, History histo
     }
 
     private Console mirrorctl(Consumer<String> progress, List<String> arguments) {
-        return Console.in(
+        return Console.script(
                 Map.of("MIRRORCTL_CLUSTERS", namedClusters.toString()), progress, arguments.toArray(String[]::new));
     }
 

@@ -28,6 +28,10 @@ final class OutageFlow {
                 scenario, scenario.east(), new Brokers("east", testbed.east(), scenario.mirror()), history));
     }
 
+    Testbed testbed() {
+        return testbed;
+    }
+
     List<ClusterOperator> outages() {
         return List.copyOf(activeFirst);
     }

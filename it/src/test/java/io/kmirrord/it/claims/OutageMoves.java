@@ -38,6 +38,7 @@ final class OutageMoves {
     private @Nullable Counts stop;
 
     private boolean inDrill;
+    private boolean insisted;
 
     OutageMoves(OutageScenario scenario, OutageFlow flow, Traffic traffic, ReplicaAudit audit) {
         this.scenario = scenario;
@@ -58,6 +59,7 @@ final class OutageMoves {
         switch (move) {
             case DRILL -> open(List.of("--drill"));
             case FAILOVER -> {
+                flow.testbed().blind(flow.active().name());
                 open(List.of());
                 flow.swapRoles();
             }
@@ -69,6 +71,18 @@ final class OutageMoves {
         if (!isMirroring()) {
             traffic.diverge(flow.standby(), inDrill);
         }
+        if (move == Move.FAILOVER) {
+            checkSourceCloses();
+        }
+    }
+
+    private void checkSourceCloses() {
+        Brokers former = flow.standby();
+        TopicPartition events = scenario.first(OutageScenario.Topic.EVENTS);
+        Observer clients = new Observer(former.name(), former.bootstrapServers(), former.admin(), "", _ -> false);
+        flow.testbed().connect();
+        new OneWriter(flow.on(flow.active()), former.name(), events.topic())
+                .check(insisted, () -> Writers.accepts(clients, events));
     }
 
     /** The active cluster has compacted its tables since the drill's writes, so the standby's cleaners had enough time too. */
@@ -100,10 +114,10 @@ final class OutageMoves {
 
     private void failover(List<String> options) {
         Map<TopicPartition, ReplicaLog> before = flow.standby().leaderLogs();
-        Console result = predicted("failover", options);
+        Console result = consentedFailover(options);
         if (result.exitCode() != 0) {
             fail("failover", result);
-            result = repeat(() -> predicted("failover", options));
+            result = repeat(() -> consentedFailover(options));
         }
         if (stop == null) {
             stop = Counts.afterStop(flow, before);
@@ -112,6 +126,25 @@ final class OutageMoves {
             flow.violation("failover does not mention the drill whose records it keeps");
         }
         stop.stopped(Operator.json(result));
+    }
+
+    /** The source is running, and a transaction can be older than the journal. Nothing else needs a consent. */
+    private Console consentedFailover(List<String> options) {
+        Prediction prediction = Prediction.before(flow.on(flow.standby()), "failover");
+        Set<String> transactional = scenario.twists().contains(Twist.OPEN_TRANSACTION)
+                ? Set.of(scenario.name(OutageScenario.Topic.EVENTS))
+                : Set.of();
+        Consents consents = Consents.give(
+                more -> prediction.check(run(flow.standby(), "failover", List.of(Consents.with(options, more)))),
+                withheld -> {
+                    if (Consents.isBesideRunningSource(withheld)
+                            ? options.contains("--drill")
+                            : !transactional.containsAll(Consents.readOnly(withheld))) {
+                        flow.violation("failover asks for a consent without a cause: " + Operator.json(withheld));
+                    }
+                });
+        insisted = consents.insists();
+        return consents.last();
     }
 
     private void endDrill() {

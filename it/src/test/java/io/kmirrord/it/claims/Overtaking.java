@@ -32,8 +32,8 @@ record Overtaking(Flow flow, Written earlier, Written later) {
     /** After a consistent failover. */
     void check() {
         if (isOnDestination(flow, later) && !isOnDestination(flow, earlier)) {
-            flow.violation("failover --consistent keeps %s without its predecessor %s"
-                    .formatted(later.position(), earlier.position()));
+            flow.violation(
+                    "failover keeps %s without its predecessor %s".formatted(later.position(), earlier.position()));
         }
     }
 

@@ -28,7 +28,11 @@ record Prediction(String command, Console plan, Consumer<String> violation) {
 
     /** Requires some objection unless the move has succeeded, and returns the move. Nothing may have changed since the plan. */
     Console check(Console move) {
-        if (move.exitCode() != 0 && plan.exitCode() == 0 && objections().isEmpty()) {
+        // The plan of a failover assumes that the source is lost.
+        if (move.exitCode() != 0
+                && !Consents.isBesideRunningSource(move)
+                && plan.exitCode() == 0
+                && objections().isEmpty()) {
             violation.accept("%s exits with %d, but its plan had no objection".formatted(command, move.exitCode()));
         }
         return move;
@@ -48,6 +52,7 @@ record Prediction(String command, Console plan, Consumer<String> violation) {
         JsonNode report = Operator.json(plan);
         List<JsonNode> found = new ArrayList<>(Operator.elements(report.path("blocked")));
         found.addAll(Operator.elements(report.path("obstacles")));
+        found.addAll(Operator.elements(report.path("left")));
         if (report.has("error")) {
             found.add(report.path("error"));
         }

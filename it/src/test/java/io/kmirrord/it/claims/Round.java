@@ -103,12 +103,12 @@ final class Round implements AutoCloseable {
     }
 
     private static void writeInTransaction(Flow flow, TopicPartition partition) {
-        if (flow.has(Option.CONSISTENT)
-                && !flow.recordingMayBeYounger()
-                && !flow.checker().isRecorded(partition.topic())) {
+        // Without the setting, the first transaction starts the recording.
+        if (!flow.recordingMayBeYounger()
+                && !(flow.has(Option.CONSISTENT) && flow.checker().isRecorded(partition.topic()))) {
             flow.recordingMayStart();
         }
-        flow.writers().writeInTransaction(partition);
+        flow.writeInTransaction(partition);
     }
 
     private static void pause(Flow flow, TopicPartition partition) {
@@ -146,7 +146,7 @@ final class Round implements AutoCloseable {
         }
         if (Operator.elements(flow.operator().describe().path("topics")).stream()
                 .anyMatch(described -> Flow.replicates(described, topic))) {
-            flow.operator().run("stop", "--topics", topic, "--yes", "--accept", Operator.TORN, "--timeout", "3m");
+            Consents.give(flow.operator(), "stop", "--topics", topic, "--yes", "--timeout", "3m");
         }
         if (deleteMirrorTopic
                 && answer(destination.admin().listTopics().names()).contains(topic)) {

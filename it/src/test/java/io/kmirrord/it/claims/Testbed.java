@@ -51,7 +51,11 @@ record Testbed(Layout layout, Site west, Site east, Map<String, FaultLink> links
             prepareOutages(clusters, west);
             prepareOutages(clusters, east);
         }
-        Map<String, String> daemons = Map.of("discovery.interval.ms", Long.toString(layout.discovery.toMillis()));
+        Map<String, String> daemons = Map.of(
+                "discovery.interval.ms",
+                Long.toString(layout.discovery.toMillis()),
+                "close.after.failover",
+                Site.DEFAULT);
         return clusters.both(
                 () -> clusters.manage(Site.start(clusters, name + "/west", sized(west, layout.westBrokers), daemons)),
                 () -> clusters.manage(Site.start(clusters, name + "/east", sized(east, layout.eastBrokers), daemons)),
@@ -111,6 +115,27 @@ record Testbed(Layout layout, Site west, Site east, Map<String, FaultLink> links
                 .collect(Collectors.joining(","));
     }
 
+    /** Gives each cluster a source profile of the other, as {@code setup} does. A former source then learns of its failover. */
+    void connect() {
+        west.daemons()
+                .profiles()
+                .write("east", Map.of("bootstrap.servers", east.cluster().bootstrapServers()));
+        east.daemons()
+                .profiles()
+                .write("west", Map.of("bootstrap.servers", west.cluster().bootstrapServers()));
+    }
+
+    /** Keeps a source from reading its standby, as a disaster does. These reads cannot be led through a link. */
+    void blind(String source) {
+        boolean isWest = source.equals("west");
+        Path profiles = (isWest ? west : east).daemons().profiles().dir();
+        try {
+            Files.deleteIfExists(profiles.resolve((isWest ? "east" : "west") + ".properties"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Returns once every broker has the scenario's defaults. */
     void configure(Scenario scenario) {
         configure(west, scenario.west().brokerConfigs());
@@ -154,7 +179,7 @@ record Testbed(Layout layout, Site west, Site east, Map<String, FaultLink> links
             Operator lister = new Operator(namedClusters, cluster, "", history);
             for (JsonNode mirror : lister.report("list").path("mirrors")) {
                 Operator operator = lister.of(cluster, mirror.path("mirror").asText());
-                operator.run("failover", "--yes", "--timeout", "3m");
+                operator.run("stop", "--yes", "--accept", Operator.TORN, "--timeout", "3m");
                 if (operator.run("delete", "--yes").exitCode() != 0) {
                     history.violation("the stopped mirror " + operator.mirror() + " cannot be deleted");
                 }

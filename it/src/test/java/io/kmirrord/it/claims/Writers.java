@@ -145,6 +145,13 @@ final class Writers implements AutoCloseable {
         return tryOnce(target, partition).isPresent();
     }
 
+    /** As {@link #isAccepted}, with a record that is owed to no application. */
+    static boolean accepts(Observer target, TopicPartition partition) {
+        try (Writers probe = new Writers(target, "probe-", new Ledger())) {
+            return probe.isAccepted(target, partition);
+        }
+    }
+
     Optional<Written> tryOnce(Observer target, TopicPartition partition) {
         String key = prefix + SEQUENCE.incrementAndGet();
         try (Producer<String, String> once =
