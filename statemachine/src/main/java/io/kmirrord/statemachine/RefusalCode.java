@@ -68,6 +68,9 @@ public enum RefusalCode {
     REPLICAS_NOT_READY(
             "a partition to truncate has no leader, is below its minimum ISR, or is moving to another log directory",
             "retry when the partition is ready, or select the other topics with `--topics`"),
+    POSITION_UNREADABLE(
+            "the source responds, but its state topic cannot be read",
+            "check that topic's replicas and permissions with `mirrorctl check MIRROR`, then retry"),
     REVERSE_NOT_STOPPED(
             "the source has not finished stopping its mirror of this cluster",
             "run `mirrorctl --cluster SOURCE describe` to see what the stop waits for, then retry"),

@@ -130,9 +130,7 @@ public record FailbackPlan(
         if (divergence.records() > 0 && consent.loss() != divergence.records()) {
             flags.add("--confirm-loss " + divergence.records());
         }
-        if ((fromScratch.needsConsent()
-                        || (fromScratch.emptiesLogs() && fromScratch.expired().isEmpty() && !flags.isEmpty()))
-                && !consent.overwriteLocal()) {
+        if (fromScratch.needsConsent() && !consent.overwriteLocal()) {
             flags.add("--overwrite-local");
         }
         return flags.isEmpty()

@@ -104,7 +104,7 @@ public record FromScratch(
         return new FromScratch(
                 expired,
                 Map.copyOf(bytes),
-                !expired.isEmpty() && action == Settings.OnLongPause.FAIL,
+                !untruncatable.isEmpty() || (!expired.isEmpty() && action == Settings.OnLongPause.FAIL),
                 List.copyOf(shortages),
                 unchecked,
                 "`" + target.configCommand() + " --set " + MirrorSettings.SALVAGE_SCOPE + "=unreplicated`");
@@ -166,7 +166,12 @@ public record FromScratch(
      */
     public void require(String verb, String mirror, boolean overwriteLocal) {
         if (needsConsent && !overwriteLocal) {
-            throw CliError.FROM_SCRATCH.with(verb, mirror, "it would " + steps().get(0));
+            throw CliError.FROM_SCRATCH.with(
+                    verb,
+                    mirror,
+                    bytes.size() > expired.size()
+                            ? "it would empty partitions of " + sized(bytes.keySet()) + "; a dry run shows why"
+                            : "it would " + steps().getFirst());
         }
         if (!shortages.isEmpty() && (overwriteLocal || !expired.isEmpty())) {
             throw CliError.FROM_SCRATCH.withRemedy(

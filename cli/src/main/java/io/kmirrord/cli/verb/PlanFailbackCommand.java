@@ -22,8 +22,7 @@ import picocli.CommandLine;
 
 /** {@code mirrorctl plan failback}: of two named clusters, or as the dry run of a start on the former source. */
 final class PlanFailbackCommand extends MirrorRequestVerb<Failback> {
-    private static final List<String> OF_START =
-            List.of("--exclude", "--overwrite-local", "--replace-empty", "--confirm-cut", "--from");
+    private static final List<String> OF_START = List.of("--exclude", "--replace-empty", "--confirm-cut", "--from");
     private static final List<String> OF_FAILBACK = List.of("--peer", "--source", "--active", "--accept");
 
     private PlanFailbackCommand() {

@@ -479,7 +479,7 @@ final class FailbackCommandTest extends FailedOverClusters {
                 .contains("`mirrorctl --cluster east failback west`");
         assertThat(rejected(ExitCode.USAGE, "--bootstrap-server e:9092 plan failback west --peer west"))
                 .contains("--peer requires --cluster");
-        assertThat(rejected(ExitCode.USAGE, "--cluster east plan failback west --overwrite-local"))
+        assertThat(rejected(ExitCode.USAGE, "--cluster east plan failback west --confirm-cut"))
                 .contains("cannot be used together");
     }
 }

@@ -62,6 +62,18 @@ final class FailbackHistoryTest extends FailedOverClusters {
     }
 
     @Test
+    void aReplicationFromScratchNeedsConsentBeforeAnythingIsFenced() {
+        west.obstacle = new Obstacle(Obstacle.Kind.FROM_SCRATCH, "broker 2 has compacted it");
+        assertThat(run(ExitCode.REFUSED, "--cluster east failback west --confirm-loss 12 --yes")
+                        .err())
+                .contains("run failback with --overwrite-local");
+        assertThat(run(ExitCode.OK, "--cluster east plan failback west --confirm-loss 12 --overwrite-local")
+                        .out())
+                .doesNotContain("run failback with --");
+        assertThat(created(west)).isEmpty();
+    }
+
+    @Test
     void aReplicationFromScratchIsRejectedUntilItsSalvageFits() {
         west.obstacle = new Obstacle(Obstacle.Kind.FROM_SCRATCH, "broker 2 has compacted it");
         west.sizes.put(ORDERS, 5L << 30);

@@ -104,6 +104,11 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
             options.addAll(List.of(
                     "--confirm-loss",
                     plan.path("details").path("records to truncate").asText("0")));
+            String emptied = Prediction.emptied(prediction.plan());
+            if (!emptied.isEmpty()) {
+                checkCause(emptied);
+                options.add("--overwrite-local");
+            }
             Console attempt = flow.operator().run("failback", words(options, overrides));
             check(prediction, attempt, overrides);
             return attempt;
@@ -114,6 +119,18 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         }
         reversed("failback", Operator.json(result), "/mirror");
         return true;
+    }
+
+    /** Only compaction or the administrator can force a replication from scratch. */
+    private void checkCause(String emptied) {
+        for (int number = 0; number <= AdminStep.TOPICS; number++) {
+            String topic = flow.scenario().topic(number);
+            if (emptied.contains(topic)
+                    && flow.scenario().topics().get(number) != AdminScenario.Purpose.TABLE
+                    && flow.changedAmong(topic).isEmpty()) {
+                flow.history().violation("failback replicates " + topic + " from scratch without a cause");
+            }
+        }
     }
 
     /** The applications use every matching topic, so the operator includes those that the administrator created on the standby. */

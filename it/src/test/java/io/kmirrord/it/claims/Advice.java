@@ -271,6 +271,10 @@ final class Advice {
         // These are rejected for an unknown mirror or topic, as describe is.
         if (verb.equals("sync") || verb.equals("verify")) {
             Collections.replaceAll(line, verb, "describe");
+            int timeout = line.indexOf("--timeout");
+            if (timeout >= 0) {
+                line.subList(timeout, timeout + 2).clear();
+            }
             return new Parsed(true, Optional.of(line));
         }
         return new Parsed(true, Optional.empty());

@@ -19,7 +19,7 @@ record Intervention(Command command, boolean onActive, boolean oneTopic, int can
     enum Command {
         START(8, "start MIRROR"),
         /** On the active cluster, this gives up its records on purpose. */
-        START_INSISTING(3, "start MIRROR --confirm-loss 100000 --confirm-cut --overwrite-local"),
+        START_INSISTING(3, "start MIRROR --confirm-loss 1000000000000 --confirm-cut --overwrite-local"),
         STOP(8, "stop MIRROR"),
         FAILOVER(5, "failover MIRROR"),
         FAILOVER_INSISTING(3, "failover MIRROR --accept SOURCE_RUNNING"),

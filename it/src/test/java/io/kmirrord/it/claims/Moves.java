@@ -142,12 +142,11 @@ record Moves(Flow flow, Faults faults) {
                 .path("details")
                 .path("records to truncate")
                 .asText("0");
-        int exitCode = prediction
-                .check(flow.operator()
-                        .run(
-                                "failback",
-                                paired("--yes", "--active", active.name(), "--confirm-loss", loss, "--timeout", "2m")))
-                .exitCode();
+        String[] options = Consents.with(
+                List.of(paired("--yes", "--active", active.name(), "--confirm-loss", loss, "--timeout", "2m")),
+                Prediction.emptied(prediction.plan()).isEmpty() ? List.of() : List.of("--overwrite-local"));
+        int exitCode =
+                prediction.check(flow.operator().run("failback", options)).exitCode();
         Map<Position, String> compactable = active.records(IsolationLevel.READ_UNCOMMITTED);
         if (!uncompacted(active).equals(before)
                 || !compactable.entrySet().containsAll(flow.ledger().records().entrySet())) {

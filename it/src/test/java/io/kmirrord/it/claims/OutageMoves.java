@@ -166,10 +166,10 @@ final class OutageMoves {
         });
     }
 
-    /** Adds the consent that an expired tombstone needs, and which the plan must request. */
+    /** Adds the consent that a replication from scratch needs, and which the plan must request. */
     private List<String> consented(Console plan, String... options) {
         if (!tombstones.expire()) {
-            return List.of(options);
+            return List.of(Prediction.emptied(plan).isEmpty() ? options : words(List.of(options), "--overwrite-local"));
         }
         boolean named = Operator.elements(Operator.json(plan).path("steps")).stream()
                 .map(JsonNode::asText)
@@ -190,6 +190,7 @@ final class OutageMoves {
         Supplier<Console> command = () -> {
             Console plan = planner.get();
             plans.add(0, plan);
+            checkCause(name, Prediction.emptied(plan), counts);
             return new Prediction(name, plan, flow::violation).check(move.apply(plan));
         };
         Console result = command.get();
@@ -201,7 +202,7 @@ final class OutageMoves {
             result = repeat(command);
         }
         // The count includes the logs that were emptied before the command returned.
-        if (!tombstones.expire()) {
+        if (!tombstones.expire() && Prediction.emptied(plans.getFirst()).isEmpty()) {
             counts.truncated(result, tails);
         }
         if (result.exitCode() != 0) {
@@ -218,6 +219,21 @@ final class OutageMoves {
         counts.salvaged(tails);
         tombstones.afterReturn();
         stop = null;
+    }
+
+    /** A plan may empty a topic only if a partition has nothing in common, a cleaner has passed its fork, or a tombstone has expired. */
+    private void checkCause(String name, String emptied, Counts counts) {
+        Set<TopicPartition> partitions = flow.standby().partitions().keySet();
+        for (String topic : Observer.topics(partitions)) {
+            if (emptied.contains(topic + " (")
+                    && !(tombstones.expire() && topic.equals(tombstones.topic()))
+                    && partitions.stream()
+                            .filter(one -> one.topic().equals(topic))
+                            .noneMatch(one ->
+                                    counts.fork(one) == 0 || flow.standby().cleanedTo(one) > counts.fork(one))) {
+                flow.violation("the plan of " + name + " replicates " + topic + " from scratch without a cause");
+            }
+        }
     }
 
     /** Follows the advice of CUT_TO_EMPTY, which needs a cause in the logs, and a plan that predicted it. */

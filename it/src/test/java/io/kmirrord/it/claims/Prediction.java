@@ -47,6 +47,11 @@ record Prediction(String command, Console plan, Consumer<String> violation) {
                         "%s is obstructed by %s, to which its plan did not object".formatted(command, topic)));
     }
 
+    /** Returns the plan's list of the topics that it would replicate from scratch, which needs a consent; empty if there are none. */
+    static String emptied(Console plan) {
+        return Operator.json(plan).path("details").path("logs to replace").asText("");
+    }
+
     /** Leaves out the findings and warnings with which a move still succeeds. */
     private List<JsonNode> objections() {
         JsonNode report = Operator.json(plan);

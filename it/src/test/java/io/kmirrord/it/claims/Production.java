@@ -166,7 +166,8 @@ final class Production implements AutoCloseable {
     void resume(String event) {
         Map<String, JsonNode> described = new HashMap<>();
         clusters.keySet()
-                .forEach(name -> described.put(name, operator.of(name, "").report("describe")));
+                .forEach(name -> described.put(
+                        name, Operator.json(operator.quietly(List.of("--cluster", name, "describe", "-o", "json")))));
         topics.forEach((name, topic) -> {
             topic.standings = described.entrySet().stream()
                     .collect(Collectors.toMap(Map.Entry::getKey, one -> Standing.of(one.getValue(), name)));

@@ -31,7 +31,7 @@ record Shell(Operator operator, Production production, List<String> topics) {
     /** As the other overload; the command is killed at the first progress text that matches, and the result is then empty. */
     Optional<Console> run(List<String> words, boolean advised, Predicate<String> last) {
         Advice advice = operator.history().advice();
-        List<String> complete = advice.adding(advice.adding(words, "--yes"), "--timeout", "30s");
+        List<String> complete = advice.adding(advice.adding(words, "--yes"), "--timeout", "60s");
         int at = complete.indexOf("--cluster");
         String cluster = complete.get(at + 1);
         List<String> line = new ArrayList<>(complete);

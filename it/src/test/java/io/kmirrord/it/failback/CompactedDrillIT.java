@@ -125,10 +125,9 @@ final class CompactedDrillIT {
         rebuildEveryReplica(log);
 
         assertThat(sites.run(ExitCode.OK, "west end-drill lapsed --dry-run"))
-                .contains("logs to replace", "--overwrite-local");
-        assertThat(sites.run(ExitCode.PARTIAL, "west end-drill lapsed --yes")).contains("a replica was rebuilt");
-        sites.run(ExitCode.REFUSED, "west promote lapsed --yes");
-        sites.run(ExitCode.OK, "west start lapsed --topics lapsed --overwrite-local");
+                .contains("logs to replace", "a replica was rebuilt", "--overwrite-local");
+        assertThat(sites.run(ExitCode.REFUSED, "west end-drill lapsed --yes")).contains("--overwrite-local");
+        sites.run(ExitCode.OK, "west end-drill lapsed --yes --overwrite-local");
         requireSourceTableAfterPromotion(log);
     }
 

@@ -152,8 +152,9 @@ final class LossGuardsIT {
         sites.run(ExitCode.OK, "west failover east --drill --yes --topics t-quiet");
         write(sites.west(), quiet, 0, "test");
         deleteBefore(sites.west(), quiet, 2);
-        assertThat(sites.run(ExitCode.PARTIAL, "west end-drill east --yes")).contains("CUT_TO_EMPTY");
-        sites.run(ExitCode.OK, "west start east --topics t-quiet --overwrite-local");
+        assertThat(sites.run(ExitCode.REFUSED, "west end-drill east --yes")).contains("--overwrite-local");
+        write(sites.west(), quiet, 0, "still open");
+        sites.run(ExitCode.OK, "west end-drill east --yes --overwrite-local");
         sites.awaitEqual(quiet, 1, 2);
     }
 

@@ -113,6 +113,13 @@ final class Pair {
             return fixture.mirrors().awaitFailed(fixture.mirror(), topic, 1, code, SOON);
         }
 
+        /** Requests a start that would empty a log, and returns the rejection. The topic is not fenced. */
+        String startRejected(String topic) {
+            RecordValue.Outcome outcome = fixture.mirrors().start(fixture.mirror(), List.of(topic), false);
+            assertThat(outcome.done()).as(outcome.message()).isFalse();
+            return outcome.message();
+        }
+
         /** Gives the consent for which a start was rejected, as an operator would, and waits until the topic is equal to the source. */
         void agree(String topic, String consent) {
             Console run = Console.at(destination().cluster(), "start", fixture.mirror(), "--topics", topic, consent);

@@ -11,7 +11,6 @@ import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.SavedRecords;
 import io.kmirrord.it.fixture.TopicChanges;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.cluster.KafkaNode;
@@ -150,8 +149,7 @@ class RemovedBeforeFailbackIT {
         TopicPartition partition = splitBrain("deleted-at-a", 50);
         atA.deleteBefore(partition, COMMON + 10);
         SavedRecords saved = remembered(partition);
-        assertThat(back.startRefused(partition.topic(), FailureCode.CUT_TO_EMPTY))
-                .isEqualTo("truncating to offset 110 empties the log [110..130)");
+        assertThat(back.startRejected(partition.topic())).contains(partition + " would have to be emptied", OVERWRITE);
         assertThat(offsets(back, partition)).isEqualTo(new Offsets(COMMON + 10, COMMON + TAIL, COMMON + TAIL));
         back.agree(partition.topic(), OVERWRITE);
         saved.require(partition, COMMON + 10);
@@ -178,8 +176,7 @@ class RemovedBeforeFailbackIT {
         atA.deleteBefore(partition, COMMON + 10);
         atB.deleteBefore(partition, COMMON + 20);
         SavedRecords saved = remembered(partition);
-        assertThat(back.startRefused(partition.topic(), FailureCode.CUT_TO_EMPTY))
-                .isEqualTo("truncating to offset 110 empties the log [110..130)");
+        assertThat(back.startRejected(partition.topic())).contains(partition + " would have to be emptied", OVERWRITE);
         back.agree(partition.topic(), OVERWRITE);
         saved.require(partition, COMMON + 10);
         assertThat(offsets(back, partition).logStart()).isEqualTo(COMMON + 20);
@@ -231,7 +228,7 @@ class RemovedBeforeFailbackIT {
     @DisplayName("Truncation after compaction: cleaned keys are restored by a confirmed replication from scratch")
     void aCleanerPassedTheTruncationOffset(int replicas) throws Exception {
         TopicPartition partition = compacted("cleaned-" + replicas, replicas, Map.of());
-        int end = KEYS + writeTailOfA(partition);
+        writeTailOfA(partition);
         // The cleaner can take two passes, and a config change does not end one that is running.
         assertThat(Poll.until(
                         SOON,
@@ -240,9 +237,7 @@ class RemovedBeforeFailbackIT {
                 .isTrue();
         atA.set(partition.topic(), NOT_CLEANED);
         SavedRecords saved = remembered(partition);
-        assertThat(back.startRefused(partition.topic(), FailureCode.CUT_TO_EMPTY))
-                .isEqualTo("truncating to offset " + KEYS + " empties the log [0.." + end
-                        + ") because the log cleaner has passed that offset and keys below it may be lost");
+        assertThat(back.startRejected(partition.topic())).contains(partition + " would have to be emptied", OVERWRITE);
         back.agree(partition.topic(), OVERWRITE);
         saved.require(partition, 0);
         assertThat(replicas(partition, KEYS))

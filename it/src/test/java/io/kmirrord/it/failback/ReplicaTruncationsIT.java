@@ -147,9 +147,10 @@ final class ReplicaTruncationsIT {
                 .contains("replicate from scratch: table-0 (the log cleaner of broker 2 has reached offset 3"));
         assertThat(offsets(sites.west(), 2, table)).containsExactly(1L, 2L, 3L);
 
-        String reverse = failBack(ExitCode.PARTIAL, table, 2);
+        String failback = "east failback table --yes --active east --confirm-loss 2";
+        assertThat(sites.run(ExitCode.REFUSED, failback)).contains("--overwrite-local");
         assertThat(offsets(sites.west(), 1, table)).containsExactly(0L, 1L, 2L, 3L);
-        sites.run(ExitCode.OK, "west start " + reverse + " --topics table --overwrite-local");
+        sites.run(ExitCode.OK, failback + " --overwrite-local");
         sites.awaitEqual(table, 1, 2, 3);
     }
 

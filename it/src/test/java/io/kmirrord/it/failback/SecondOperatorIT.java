@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.it.fixture.Metrics;
 import io.kmirrord.it.fixture.Records;
-import io.kmirrord.it.fixture.TopicChanges;
 import io.kmirrord.it.fixture.TwoSites;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -58,11 +57,11 @@ final class SecondOperatorIT {
         return partition;
     }
 
-    /** Starts a failback that fails before it truncates, because west no longer has a record in common with east. */
-    private static void failToFailBack(String mirror, TopicPartition partition) throws Exception {
-        new TopicChanges(sites.site("west").offsets().admin()).deleteBefore(partition, 10);
+    /** Starts a failback that fails before it truncates, because the mirror limits a truncation to 3 records. */
+    private static void failToFailBack(String mirror) {
+        run(ExitCode.OK, "east config " + mirror + " --set max.cut.records=3");
         assertThat(run(ExitCode.PARTIAL, "east failback " + mirror + " --yes --active east --confirm-loss 5"))
-                .contains("CUT_TO_EMPTY");
+                .contains("CUT_OVER_LIMIT");
     }
 
     private static List<StateRecord> desired(String cluster) {
@@ -123,9 +122,9 @@ final class SecondOperatorIT {
 
     @Test
     @Order(2)
-    void aFailedFailbackIsNoStandbyAndCanBeCancelledAndRepeated() throws Exception {
+    void aFailedFailbackIsNoStandbyAndCanBeCancelledAndRepeated() {
         TopicPartition quiet = failOver("quiet", "quiet");
-        failToFailBack("quiet", quiet);
+        failToFailBack("quiet");
         String reverse = reverseOf("quiet");
 
         assertThat(rejected("east", "start quiet")).contains("through mirror " + reverse);
@@ -149,7 +148,8 @@ final class SecondOperatorIT {
     @Test
     @Order(3)
     void aTopicThatIsDeletedDuringAFailbackIsNoNetworkFault() throws Exception {
-        failToFailBack("gone", failOver("gone", "gone"));
+        failOver("gone", "gone");
+        failToFailBack("gone");
         String reverse = reverseOf("gone");
         sites.site("east").offsets().admin().deleteTopics(List.of("gone")).all().get();
 

@@ -35,6 +35,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,8 +52,6 @@ final class LocalSurvey {
     /** The partitions that were empty at the later stop of both clusters. */
     private final Set<TopicPartition> emptyAtStop = new HashSet<>();
 
-    /** The partitions that the source took over last, so that their start is a failback. */
-    private final Set<TopicPartition> failedOver = new HashSet<>();
     /** Why the records of a partition could not be counted. */
     private final SortedMap<TopicPartition, Refusal> uncounted = new TreeMap<>(PartitionMaps.BY_NAME);
 
@@ -118,7 +117,7 @@ final class LocalSurvey {
      * Rejects a start unless {@link #run} has counted every partition. Otherwise the topic would be fenced, and only then fail for lack of
      * a confirmation.
      *
-     * @throws RefusedException SOURCE_UNREACHABLE, REVERSE_NOT_STOPPED, REPLICAS_NOT_READY
+     * @throws RefusedException POSITION_UNREADABLE, REVERSE_NOT_STOPPED, REPLICAS_NOT_READY
      */
     void requireCounted() {
         if (!uncounted.isEmpty()) {
@@ -134,11 +133,14 @@ final class LocalSurvey {
         }
     }
 
-    /** A stop or an election usually ends within seconds, so the rejection waits for it. */
+    /** A stop or an election usually ends within seconds, so the rejection waits for it. A missing permission does not. */
     private static Refusal whyUncounted(SourcePosition position) {
         return switch (position) {
             case SourcePosition.Unreadable unreadable ->
-                new Refusal(RefusalCode.SOURCE_UNREACHABLE, unreadable.detail());
+                new Refusal(
+                        RefusalCode.POSITION_UNREADABLE,
+                        unreadable.detail(),
+                        !unreadable.detail().contains(Errors.TOPIC_AUTHORIZATION_FAILED.name()));
             case SourcePosition.Loop loop ->
                 new Refusal(
                         RefusalCode.MIRROR_LOOP,
@@ -153,23 +155,13 @@ final class LocalSurvey {
         };
     }
 
-    /**
-     * Returns the partitions that would fail behind their fence without {@code --overwrite-local}, on a cluster that may be active. After a
-     * drill and in a failback, the cluster is known to be the standby, and one such partition must not hold up the others.
-     */
+    /** Returns the partitions that would fail behind their fence without {@code --overwrite-local}. */
     List<String> emptied(TruncationForecast forecast) {
-        List<TopicPartition> emptied = ids.keySet().stream()
-                .filter(partition -> !failedOver.contains(partition) && !emptyAtStop.contains(partition))
-                .filter(partition -> forecast.obstacles()
-                                .getOrDefault(partition.toString(), Obstacle.NONE)
-                                .kind()
-                        == Obstacle.Kind.FROM_SCRATCH)
-                .toList();
-        Set<String> drilled =
-                emptied.isEmpty() ? Set.of() : calls.state().readOwn(view -> view.drilled(calls.mirror()));
-        return emptied.stream()
-                .filter(partition -> !drilled.contains(partition.topic()))
+        return ids.keySet().stream()
+                .filter(partition -> !emptyAtStop.contains(partition))
                 .map(TopicPartition::toString)
+                .filter(name ->
+                        forecast.obstacles().getOrDefault(name, Obstacle.NONE).kind() == Obstacle.Kind.FROM_SCRATCH)
                 .toList();
     }
 
@@ -291,9 +283,6 @@ final class LocalSurvey {
         positions.forEach((partition, position) -> {
             if (position instanceof SourcePosition.Known stop) {
                 contactsMs.merge(partition, stop.contactMs(), Math::max);
-                if (!LocalRecords.isTakenOver(known.stops().get(partition), position)) {
-                    failedOver.add(partition);
-                }
             }
         });
         ids.keySet().stream()

@@ -185,12 +185,13 @@ final class LocalRecordsTest {
     @ParameterizedTest
     @ValueSource(longs = {0, 10})
     void anExistingTopicDoesNotStartWhileTheSourcesStateIsUnreadable(long written) {
-        site.source.position(new SourcePosition.Unreadable("not authorized"));
+        site.source.position(new SourcePosition.Unreadable("TOPIC_AUTHORIZATION_FAILED"));
         site.destination.write("a", 1, written);
 
         assertThat(List.of(ask("s1", start(10)), preview("s2", 10))).allSatisfy(outcome -> {
-            assertThat(outcome.details()).containsEntry("code", "SOURCE_UNREACHABLE");
-            assertThat(outcome.message()).contains("would truncate in a-0", "not authorized", "`mirrorctl check m`");
+            assertThat(outcome.details()).containsEntry("code", "POSITION_UNREADABLE");
+            assertThat(outcome.message())
+                    .contains("would truncate in a-0", "TOPIC_AUTHORIZATION_FAILED", "`mirrorctl check m`");
         });
         assertThat(isStarted()).isFalse();
     }
@@ -204,8 +205,22 @@ final class LocalRecordsTest {
     }
 
     @Test
-    void aFailbackStartsAlthoughALogWouldBeEmptied() {
+    void aFailbackFencesNothingIfALogWouldBeEmptied() {
         truncationMeets(new Obstacle(Obstacle.Kind.FROM_SCRATCH, "broker 2 has compacted it"));
+        assertThat(ask("s1", start(200)).message()).contains("a-0 would have to be emptied", "pass --overwrite-local");
+        assertThat(isStarted()).isFalse();
+    }
+
+    @Test
+    void aStartWaitsForAnElectionInTheSourcesStateTopic() {
+        site.source.position(new SourcePosition.Unreadable("the source returned LEADER_NOT_AVAILABLE for it"));
+        site.destination.write("a", 0, 1_200);
+        site.topic.put(new RecordKey.Request("m", "s1"), start(200));
+        // Each attempt reads the position twice.
+        assertThat(Poll.until(Duration.ofSeconds(20), () -> site.source.positionRequests() > 2))
+                .isTrue();
+
+        site.source.position(new SourcePosition.Known(5, 1_000, 0));
         assertThat(ask("s1", start(200)).done()).isTrue();
     }
 

@@ -36,11 +36,7 @@ public record TruncationForecast(Map<String, Obstacle> obstacles) {
     public Map<String, String> details() {
         Map<String, String> details = new TreeMap<>();
         describe(Obstacle.Kind.FROM_SCRATCH)
-                .ifPresent(
-                        text -> details.put(
-                                "replicate from scratch",
-                                text
-                                        + ". Such a partition fails with CUT_TO_EMPTY, unless its topic is started with --overwrite-local"));
+                .ifPresent(text -> details.put("replicate from scratch", text + ". That needs --overwrite-local"));
         describe(Obstacle.Kind.UNKNOWN).ifPresent(text -> details.put("truncation not checked", text));
         return details;
     }
