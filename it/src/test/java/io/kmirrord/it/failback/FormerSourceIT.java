@@ -50,7 +50,7 @@ final class FormerSourceIT {
     }
 
     /** The topic must be known to have a leader. */
-    private static boolean accepts(Site site, String topic) {
+    static boolean accepts(Site site, String topic) {
         try (Producer<String, String> producer =
                 Clients.producer(site.cluster().bootstrapServers(), "enable.idempotence", "false", "retries", "0")) {
             return producer.send(new ProducerRecord<>(topic, 0, "key", "value"))

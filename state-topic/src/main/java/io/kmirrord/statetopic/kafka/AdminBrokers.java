@@ -32,6 +32,7 @@ import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListGroupsResult;
 import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
@@ -89,10 +90,12 @@ public record AdminBrokers(Supplier<CompletableFuture<Admin>> admin) implements 
     public CompletableFuture<Map<String, Integer>> runningReplicas(Set<String> topics) {
         return admin.get()
                 .thenCompose(client -> Answers.future(client.describeCluster().nodes())
-                        .thenCompose(nodes -> Answers.future(client.describeLogDirs(
-                                        nodes.stream().map(Node::id).toList(),
-                                        new DescribeLogDirsOptions().timeoutMs(BROKER_TIMEOUT_MS))
-                                .allDescriptions())))
+                        .thenCompose(nodes -> readable(
+                                "log directories",
+                                client.describeLogDirs(
+                                                nodes.stream().map(Node::id).toList(),
+                                                new DescribeLogDirsOptions().timeoutMs(BROKER_TIMEOUT_MS))
+                                        .descriptions())))
                 .thenApply(brokers -> {
                     Map<TopicPartition, Integer> replicas = new HashMap<>();
                     brokers.values().stream()
@@ -186,38 +189,43 @@ public record AdminBrokers(Supplier<CompletableFuture<Admin>> admin) implements 
 
     private static CompletableFuture<Map<Integer, Map<String, BrokerConfig>>> describe(
             Admin client, Collection<Node> brokers) {
-        Map<Integer, CompletableFuture<Config>> responses = new TreeMap<>();
+        Map<Integer, KafkaFuture<Config>> responses = new TreeMap<>();
         client.describeConfigs(
                         brokers.stream()
                                 .map(broker -> new ConfigResource(ConfigResource.Type.BROKER, broker.idString()))
                                 .toList(),
                         new DescribeConfigsOptions().timeoutMs(BROKER_TIMEOUT_MS))
                 .values()
-                .forEach((broker, response) -> responses.put(Integer.valueOf(broker.name()), Answers.future(response)));
-        return readable(responses);
+                .forEach((broker, response) -> responses.put(Integer.valueOf(broker.name()), response));
+        return readable("configs", responses).thenApply(found -> {
+            Map<Integer, Map<String, BrokerConfig>> configs = new TreeMap<>();
+            found.forEach((broker, config) -> configs.put(
+                    broker,
+                    config.entries().stream().collect(Collectors.toMap(ConfigEntry::name, AdminBrokers::config))));
+            return configs;
+        });
     }
 
     /** Omits the brokers that fail, like those that are down. Fails only if all of them do. */
-    static CompletableFuture<Map<Integer, Map<String, BrokerConfig>>> readable(
-            Map<Integer, CompletableFuture<Config>> responses) {
+    static <T> CompletableFuture<Map<Integer, T>> readable(String what, Map<Integer, KafkaFuture<T>> requested) {
+        Map<Integer, CompletableFuture<T>> responses = new TreeMap<>();
+        requested.forEach((broker, response) -> responses.put(broker, Answers.future(response)));
         return CompletableFuture.allOf(responses.values().toArray(CompletableFuture[]::new))
                 .handle((_, problem) -> {
                     if (problem != null
                             && responses.values().stream().allMatch(CompletableFuture::isCompletedExceptionally)) {
                         throw new CompletionException(Problems.unwrap(problem));
                     }
-                    Map<Integer, Map<String, BrokerConfig>> found = new TreeMap<>();
+                    Map<Integer, T> found = new TreeMap<>();
                     responses.forEach((broker, response) -> {
                         if (response.isCompletedExceptionally()) {
                             LOG.warn(
-                                    "cannot read the configs of broker {}, and continues without them: {}",
+                                    "cannot read the {} of broker {}, and continues without them: {}",
+                                    what,
                                     broker,
                                     Problems.text(response.exceptionNow()));
                         } else {
-                            found.put(
-                                    broker,
-                                    response.join().entries().stream()
-                                            .collect(Collectors.toMap(ConfigEntry::name, AdminBrokers::config)));
+                            found.put(broker, response.join());
                         }
                     });
                     return found;

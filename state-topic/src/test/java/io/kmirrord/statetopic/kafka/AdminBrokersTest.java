@@ -1,34 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.kafka;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.internals.KafkaFutureImpl;
 import org.junit.jupiter.api.Test;
 
 final class AdminBrokersTest {
+    private static KafkaFuture<String> failed(RuntimeException error) {
+        KafkaFutureImpl<String> response = new KafkaFutureImpl<>();
+        response.completeExceptionally(error);
+        return response;
+    }
+
     @Test
     void aSilentBrokerDoesNotHideTheOthers() {
-        Config config = new Config(List.of(new ConfigEntry("num.partitions", "3")));
-        assertThat(AdminBrokers.readable(
-                                Map.of(1, failedFuture(new TimeoutException("silent")), 2, completedFuture(config)))
-                        .join())
-                .containsOnlyKeys(2)
-                .hasEntrySatisfying(2, configs -> assertThat(configs).containsOnlyKeys("num.partitions"));
+        Map<Integer, KafkaFuture<String>> responses =
+                Map.of(1, failed(new TimeoutException("silent")), 2, KafkaFuture.completedFuture("read"));
+        assertThat(AdminBrokers.readable("configs", responses).join()).isEqualTo(Map.of(2, "read"));
     }
 
     @Test
     void anErrorOfEveryBrokerFailsTheRequest() {
         RuntimeException denied = new ClusterAuthorizationException("denied");
-        assertThatThrownBy(AdminBrokers.readable(Map.of(1, failedFuture(denied), 2, failedFuture(denied)))::join)
+        assertThatThrownBy(AdminBrokers.readable("configs", Map.of(1, failed(denied), 2, failed(denied)))::join)
                 .hasCause(denied);
     }
 }
