@@ -53,7 +53,7 @@ final class GuidesIT {
                             Map.of(
                                     "mirrorctl --cluster east end-drill west --dry-run",
                                     drill,
-                                    "mirrorctl --cluster east start west --topics refunds --overwrite-local",
+                                    "mirrorctl --cluster east end-drill west --overwrite-local --yes",
                                     () -> drillThatDeletesRecords(west, east)));
             assertThat(east.read(REFUNDS)).containsExactly("mirrored-0");
             east.awaitSame(west, TOPIC);
@@ -92,7 +92,7 @@ final class GuidesIT {
         host.ok("echo west.bootstrap.servers=kafka-1.west:9092 >> site/clusters.properties");
     }
 
-    /** Drills two topics together: the first resumes, and the second fails, because the drill has deleted its mirrored record. */
+    /** Drills two topics together: the end is rejected, because the drill has deleted the mirrored record of the second. */
     private static void drillThatDeletesRecords(KafkaHost west, KafkaHost east) throws Exception {
         west.createTopic(REFUNDS, 3);
         west.write(new TopicPartition(REFUNDS, 0), 1, "mirrored");
@@ -107,7 +107,7 @@ final class GuidesIT {
                     .get();
         }
         Tool start = east.host().run(MIRRORCTL + "end-drill west --yes");
-        assertThat(start.output()).contains("CUT_TO_EMPTY");
-        assertThat(start.exitCode()).isEqualTo(7);
+        assertThat(start.output()).contains("--overwrite-local");
+        assertThat(start.exitCode()).isEqualTo(3);
     }
 }

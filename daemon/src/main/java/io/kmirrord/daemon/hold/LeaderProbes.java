@@ -8,10 +8,12 @@ import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.TaskThread;
 import io.kmirrord.protocol.Backoff;
 import io.kmirrord.protocol.ClusterMetadata;
+import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.ListedOffset;
 import io.kmirrord.protocol.OffsetSpec;
 import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
+import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.DaemonRequest.LeaderProbe;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
@@ -25,6 +27,7 @@ import io.kmirrord.statemachine.view.Takeover.Verdict;
 import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateWriter;
+import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -142,6 +145,9 @@ public final class LeaderProbes implements StateTopic.Listener, AutoCloseable {
                     .allMatch(status -> status.sourceConfirmedMs() > arrivedMs || listed.contains(name(status)))) {
                 return outcome(true, "the source's leaders respond", led.size());
             }
+            if (metadata.state() == Future.State.FAILED && isRejection(metadata.exceptionNow())) {
+                return outcome(true, "no evidence", 0);
+            }
             boolean lost = metadata.state() == Future.State.FAILED
                     || led.stream().anyMatch(status -> status.sourceAwaySinceMs() >= 0);
             return lost && led.stream().noneMatch(status -> status.sourceConfirmedMs() > arrivedMs)
@@ -217,8 +223,7 @@ public final class LeaderProbes implements StateTopic.Listener, AutoCloseable {
         Verdict verdict = Calls.await(() -> within(
                         client.clusterId().isPresent() ? OPEN_S : COLD_S,
                         client.metadata(new TopicSelection.Names(names)))
-                .handle((metadata, _) ->
-                        metadata != null && hasAllLeaders(metadata) ? Verdict.RESPONDED : Verdict.CLOSE));
+                .handle(LeaderProbes::verdict));
         // A command may have replaced a record meanwhile.
         List<StateRecord> records = Calls.await(() -> topic.readToEnd(view -> topics.entrySet().stream()
                 .filter(one -> Takeover.last(view, one.getKey()).equals(Optional.of(one.getValue())))
@@ -228,6 +233,18 @@ public final class LeaderProbes implements StateTopic.Listener, AutoCloseable {
             Calls.await(() -> writer.write(records));
         }
         return verdict;
+    }
+
+    /** Decides from the source's metadata, or from the failure of its request. */
+    static Verdict verdict(@Nullable ClusterMetadata metadata, @Nullable Throwable problem) {
+        boolean responded = metadata != null ? hasAllLeaders(metadata) : problem != null && isRejection(problem);
+        return responded ? Verdict.RESPONDED : Verdict.CLOSE;
+    }
+
+    /** A source that rejects the mirror's credentials may well serve its applications. */
+    private static boolean isRejection(Throwable problem) {
+        return Problems.unwrap(problem) instanceof WireException wire
+                && (wire.category() == ErrorCategory.UNAUTHENTICATED || wire.category() == ErrorCategory.FATAL);
     }
 
     private static boolean hasAllLeaders(ClusterMetadata metadata) {
