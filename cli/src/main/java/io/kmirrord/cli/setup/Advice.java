@@ -60,12 +60,9 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, NodeSet
 
     private void wideGrants(List<String> notes) {
         List<String> topics = site.options().topics().texts();
+        List<String> groups = site.options().mirror().groups().includes();
         topics.forEach(pattern -> inexact(Resource.Type.TOPIC, pattern).ifPresent(notes::add));
-        site.options()
-                .mirror()
-                .groups()
-                .includes()
-                .forEach(pattern -> inexact(Resource.Type.GROUP, pattern).ifPresent(notes::add));
+        groups.forEach(pattern -> inexact(Resource.Type.GROUP, pattern).ifPresent(notes::add));
         List<String> prefixes = site.options().topicResources().stream()
                 .filter(resource -> resource.prefixed() || resource.isWildcard())
                 .map(Resource::text)
@@ -156,20 +153,21 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, NodeSet
         List<SetupReport.Step> steps = preparation(
                 adminFiles,
                 site.clusters().stream()
-                        .filter(cluster -> rerun.changed(layout.out().resolve(cluster.name()))
-                                .contains(GrantsScript.FILE))
+                        .filter(cluster -> rerun.isRepeated()
+                                || rerun.changed(layout.out().resolve(cluster.name()))
+                                        .contains(GrantsScript.FILE))
                         .toList());
         site.installed().forEach(cluster -> update(cluster, rerun).ifPresent(steps::add));
         String mirrorctl = "mirrorctl --cluster " + site.destination().name() + " ";
         String mirror = site.source().name();
-        if (!rerun.changed(layout.out().resolve(Layout.MIRRORS)).isEmpty()) {
-            List<String> commands = new ArrayList<>(List.of(mirrorctl + "apply -f " + layout.word(Layout.MIRRORS)));
-            if (!rerun.addedTopics().isEmpty()) {
-                // Without the option, the command would also select topics that were stopped.
-                commands.add(mirrorctl + "start " + mirror + " --topics "
-                        + Commands.word(String.join(",", rerun.addedTopics())));
-            }
-            steps.add(new SetupReport.Step("Change the mirror.", List.of(), commands));
+        if (rerun.needsApply()
+                && !rerun.changed(layout.out().resolve(Layout.MIRRORS)).isEmpty()) {
+            steps.add(step("Change the mirror.", mirrorctl + "apply -f " + layout.word(Layout.MIRRORS)));
+        }
+        if (!rerun.unstarted().isEmpty()) {
+            // Without the option, the command would also select topics that were stopped.
+            String topics = Commands.word(String.join(",", rerun.unstarted()));
+            steps.add(step("Start the new topics.", mirrorctl + "start " + mirror + " --topics " + topics));
         }
         if (!site.options().oneWay() && !site.source().hasStateTopic()) {
             steps.add(step("Prepare the way back.", mirrorctl + "plan switchover " + mirror + " --prepare"));

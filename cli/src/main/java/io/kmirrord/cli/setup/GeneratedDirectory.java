@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Writes files into a directory, and keeps those that the operator has edited. A list of checksums in the directory tells them apart.
@@ -100,11 +101,11 @@ record GeneratedDirectory(Path dir, boolean secret) {
         if (!secret) {
             return Files.createDirectories(parent);
         }
-        boolean first = Files.notExists(dir);
         Files.createDirectories(
                 parent, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        if (first) {
-            // The default directory is beside the one that is committed, and so probably in the same repository.
+        // The default directory is beside the one that is committed. The operator may have created it for the keys.
+        if (!path.equals(".gitignore")
+                && Stream.of(CHECKSUMS, ".gitignore").map(dir::resolve).allMatch(Files::notExists)) {
             replace(".gitignore", "*\n");
         }
         return parent;

@@ -34,6 +34,8 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
             # Usage: %4$s ADMIN_CLIENT_FILE [--allow-everyone=true|--allow-everyone=false]
             # shellcheck disable=SC2016 # Names are quoted so that they stay text.
             set -eu
+            # In another locale, Java would replace the non-ASCII letters of a principal.
+            export LC_ALL=C.UTF-8
 
             admin=${1:?pass the client properties file of an administrator of %1$s}
 
@@ -104,9 +106,9 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
     private static final String UNUSED = """
 
             topics=$(tool kafka-topics --list)
-            if printf '%%s\\n' "$topics" | grep -qxF -e %1$s; then
+            if [ "${KMIRRORD_UNINSTALLED:-}" != true ] && printf '%%s\\n' "$topics" | grep -qxF -e %1$s; then
                 stop "Nothing was changed: %2$s still has its state topic, so a mirror or a failback may need the grants." \\
-                    "Follow docs/runbooks/uninstall.md first."
+                    "Follow docs/runbooks/uninstall.md first. If the topic must stay, repeat this command with KMIRRORD_UNINSTALLED=true before it."
             fi
             """;
 
@@ -145,8 +147,7 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
 
     /** Returns nothing if the cluster needs neither users nor ACLs. */
     Optional<String> text() {
-        List<Account> created =
-                site.accounts(cluster).stream().filter(Account::created).toList();
+        List<Account> created = created();
         Map<String, List<Grant>> grants = site.grants(cluster);
         if (created.isEmpty() && grants.isEmpty()) {
             return Optional.empty();
@@ -175,14 +176,17 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
         return Optional.of(text + "\necho '" + cluster.name() + ": users and ACLs are in place'\n");
     }
 
+    private List<Account> created() {
+        return site.accounts(cluster).stream().filter(Account::created).toList();
+    }
+
     private StringBuilder start(String file, String purpose) {
         return new StringBuilder(START.formatted(cluster.name(), Commands.word(cluster.addresses()), purpose, file));
     }
 
     /** Returns the script that undoes that of {@link #text}, if there is one. */
     Optional<String> revocation() {
-        List<Account> created =
-                site.accounts(cluster).stream().filter(Account::created).toList();
+        List<Account> created = created();
         Map<String, List<Grant>> grants = site.grants(cluster);
         if (created.isEmpty() && grants.isEmpty()) {
             return Optional.empty();

@@ -1,17 +1,47 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
+import io.kmirrord.cli.definitions.MirrorDefinition;
 import io.kmirrord.cli.setup.SetupReport.Result;
 import io.kmirrord.cli.setup.SetupReport.WrittenFile;
+import io.kmirrord.statetopic.TopicPatterns;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The changes of a run in a site whose mirror already exists. Immutable.
  *
- * @param addedTopics the patterns that the mirror's earlier definition lacks
+ * @param earlier the definition in the file before this run
  */
-record Rerun(List<WrittenFile> files, List<String> addedTopics) {
+record Rerun(Site site, List<WrittenFile> files, MirrorDefinition earlier) {
+    private List<String> earlierTopics() {
+        return Objects.requireNonNullElse(earlier.topics(), List.of());
+    }
+
+    /** Returns the patterns that are new, and those of an earlier run whose topics are still only on the source. */
+    List<String> unstarted() {
+        TopicPatterns topics = site.options().topics();
+        List<String> absent =
+                new ArrayList<>(topics.unmatchedBy(site.destination().topics()));
+        absent.removeAll(topics.unmatchedBy(site.source().topics()));
+        return topics.texts().stream()
+                .filter(pattern -> absent.contains(pattern) || !earlierTopics().contains(pattern))
+                .toList();
+    }
+
+    /** Returns whether the steps of an earlier run are still open, so that an unchanged script may not have run. */
+    boolean isRepeated() {
+        return unstarted().stream().anyMatch(earlierTopics()::contains);
+    }
+
+    /** Returns whether the definition differs in more than added patterns, which a start adds itself. */
+    boolean needsApply() {
+        return !site.options().topics().texts().containsAll(earlierTopics())
+                || !site.options().settings().equals(earlier.settings());
+    }
+
     /** Returns the names of the changed files at or below a path. */
     List<String> changed(Path path) {
         return files.stream()

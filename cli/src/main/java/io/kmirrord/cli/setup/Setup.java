@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -98,7 +97,7 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
             written.addAll(out.write(reviewed));
             // Until the mirror exists, the steps of the earlier run can still be open.
             List<SetupReport.Step> needed = earlier.filter(_ -> destination.hasStateTopic())
-                    .map(mirror -> advice.steps(words, new Rerun(written, addedTopics(mirror))))
+                    .map(mirror -> advice.steps(words, new Rerun(site, written, mirror)))
                     .orElse(steps);
             return new SetupReport(layout.out().toString(), written, notes, needed);
         } catch (IOException e) {
@@ -119,21 +118,11 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
                 .findFirst();
     }
 
-    private List<String> addedTopics(MirrorDefinition earlier) {
-        List<String> added = new ArrayList<>(options.topics().texts());
-        added.removeAll(Objects.requireNonNullElse(earlier.topics(), List.<String>of()));
-        return added;
-    }
-
-    private static Optional<String> setting(Optional<MirrorDefinition> mirror, String key) {
-        return mirror.map(MirrorDefinition::settings).map(settings -> settings.get(key));
-    }
-
     /** Returns the gap of the previous run, unless an option sets it. */
     private Optional<String> offsetGap(Optional<MirrorDefinition> earlier) {
         if (options.settings().containsKey(OffsetGaps.SETTING)) {
             return Optional.empty();
         }
-        return setting(earlier, OffsetGaps.SETTING);
+        return earlier.map(MirrorDefinition::settings).map(settings -> settings.get(OffsetGaps.SETTING));
     }
 }

@@ -24,6 +24,7 @@ final class RerunTest {
     private final SampleCluster east = new SampleCluster("east");
     private final SampleCluster west = new SampleCluster("west");
     private List<String> allowed = List.of();
+    private String gap = "0";
 
     /** Returns the printed commands. */
     private List<String> setup(String... topics) {
@@ -31,7 +32,7 @@ final class RerunTest {
                 "east",
                 "west",
                 TopicPatterns.parse(List.of(topics)),
-                Map.of("failover.offset.gap", "0"),
+                Map.of("failover.offset.gap", gap),
                 allowed,
                 Map.of(),
                 "",
@@ -52,7 +53,7 @@ final class RerunTest {
     }
 
     @Test
-    void aTopicNeedsFourCommandsAndNoRestart() {
+    void aTopicNeedsThreeMoreCommandsAndNoRestart() {
         List<String> all = setup("orders");
         assertThat(setup("orders")).as("before the steps were carried out").isEqualTo(all);
         carryOut();
@@ -62,9 +63,31 @@ final class RerunTest {
                 .containsExactly(
                         "sh site/east/grants.sh ADMIN_CLIENT_FILE",
                         "sh site/west/grants.sh ADMIN_CLIENT_FILE",
-                        "mirrorctl --cluster east apply -f site/mirrors.yaml",
                         "mirrorctl --cluster east start west --topics 'billing-.*'");
         assertThat(dir.resolve("site/README.md")).content().contains("systemctl restart kafka");
+    }
+
+    @Test
+    void theStepsForATopicAreRepeatedUntilItIsMirrored() {
+        setup("orders");
+        carryOut();
+        west.topics.add("payments");
+        List<String> steps = setup("orders", "payments");
+        assertThat(steps).hasSize(3);
+
+        assertThat(setup("orders", "payments")).isEqualTo(steps);
+        east.topics.add("payments");
+        assertThat(setup("orders", "payments")).isEmpty();
+    }
+
+    @Test
+    void aChangedSettingOrARemovedTopicIsApplied() {
+        String apply = "mirrorctl --cluster east apply -f site/mirrors.yaml";
+        setup("orders", "billing-.*");
+        carryOut();
+        gap = "5000";
+        assertThat(setup("orders", "billing-.*")).containsExactly(apply);
+        assertThat(setup("orders")).endsWith(apply);
     }
 
     @Test

@@ -110,6 +110,21 @@ final class RolesTest {
         host.write("kafka-topics", "__mirror_state\norders\n");
         assertThat(changes("east/revoke.sh", "", 3, "still has its state topic"))
                 .isEmpty();
+
+        host.write("site/consent.sh", "KMIRRORD_UNINSTALLED=true sh site/east/revoke.sh admin");
+        assertThat(changes("consent.sh", "", 0, "revoked")).isNotEmpty();
+    }
+
+    @Test
+    void keysThatWereSuppliedBeforeTheFirstRunStayOutOfVersionControl() throws IOException {
+        host.write("site-secrets/east-operator.pem", "key");
+        setup();
+        assertThat(dir.resolve("site-secrets/.gitignore")).hasContent("*");
+
+        Files.delete(dir.resolve("site-secrets/.gitignore"));
+        principals.put("operator", "User:alice");
+        setup();
+        assertThat(dir.resolve("site-secrets/.gitignore")).doesNotExist();
     }
 
     @Test
