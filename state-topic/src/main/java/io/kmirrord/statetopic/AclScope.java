@@ -28,6 +28,11 @@ public final class AclScope {
         var _ = rules.stream().map(Rule::new).toList();
     }
 
+    /** Returns whether any rule includes ACLs. */
+    public boolean hasRules() {
+        return !includes.isEmpty();
+    }
+
     /** Returns whether an ACL is in scope. */
     public boolean means(AclBinding acl) {
         return includes.stream().anyMatch(rule -> rule.includes(acl))

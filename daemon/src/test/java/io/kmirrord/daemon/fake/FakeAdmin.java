@@ -26,6 +26,7 @@ public final class FakeAdmin implements SourceAdmin {
     private final FakeGroups groups = new FakeGroups();
     private String clusterId = "source";
     private int forgotten;
+    private volatile SourcePolicy policy = SourcePolicy.EVERYTHING;
     private final FakeGroups shares = new FakeGroups();
     private final FakeConfigs configs = new FakeConfigs();
     private final FakeBrokers brokers = new FakeBrokers(() -> Set.of(1));
@@ -85,7 +86,12 @@ public final class FakeAdmin implements SourceAdmin {
 
     @Override
     public SourceAcls acls() {
-        return new SourceAcls(acls, SourcePolicy.EVERYTHING);
+        return new SourceAcls(acls, policy);
+    }
+
+    /** Sets the policy that limits the ACLs which this host may sync. */
+    public void policy(SourcePolicy allowed) {
+        policy = allowed;
     }
 
     /** Returns the source's topic configs. */

@@ -13,6 +13,7 @@ import io.kmirrord.statemachine.settings.AclRule;
 import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.statemachine.view.Releases;
 import io.kmirrord.statetopic.AclScope;
 import io.kmirrord.statetopic.ApplicationAcls;
 import io.kmirrord.statetopic.access.FollowedAcls;
@@ -32,7 +33,7 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.resource.ResourcePattern;
 
 /**
- * Finds the ACLs that the mirror's applications have only on the source, and the narrowest sync that adds them. An application is a
+ * Finds the ACLs that the mirror's applications have only on the source, and the settings that sync them. An application is a
  * principal with an ACL on one of the mirror's topics. Blocks.
  */
 record AclRules(Reads reads) {
@@ -51,7 +52,7 @@ record AclRules(Reads reads) {
             return ReadinessItem.of(Risk.ACLS_NOT_COMPARABLE);
         }
         AclSettings stored = reads.facts.settings().acls();
-        if (stored.followsApplications()) {
+        if (needsNoRules()) {
             needed = followed(needed, local.get());
             stored = stored.declaredOrAll();
         }
@@ -78,6 +79,14 @@ record AclRules(Reads reads) {
                         .filter(acl -> ApplicationAcls.isAllow(acl) && excluded.test(acl))
                         .map(AclTexts::of)
                         .toList());
+    }
+
+    /** Rules that exist are extended, because a sync without them would remove the ACLs that only they select. */
+    private boolean needsNoRules() {
+        AclSettings stored = reads.facts.settings().acls();
+        long nowMs = reads.calls.nowMs();
+        return stored.includes().isEmpty()
+                && (stored.enabled() || reads.calls.state().readOwn(view -> Releases.isUpgraded(view, nowMs)));
     }
 
     private static Predicate<AclBinding> excludedBy(AclSettings settings) {
@@ -126,7 +135,10 @@ record AclRules(Reads reads) {
                 .filter(safe)
                 .filter(acl -> !settings.enabled() || !scope.means(acl) || !policy.allows(acl))
                 .toList();
-        String rules = ApplicationAcls.rules(unsynced, reads.acls(Place.SOURCE).orElse(Set.of()));
+        // A profile that an administrator has narrowed gets no wider rules than it needs.
+        String rules = needsNoRules() && !policy.narrowsAcls()
+                ? AclSettings.ALL
+                : ApplicationAcls.rules(unsynced, reads.acls(Place.SOURCE).orElse(Set.of()));
         String included = reads.facts.config().getOrDefault("acls.include", "");
         if (!unsynced.isEmpty() && rules.length() + included.length() > ApplicationAcls.LONGEST_RULES) {
             return item(Risk.ACLS_TOO_MANY, missing, topics, narrow::isBroad).resolvedBy(List.of(), repair);

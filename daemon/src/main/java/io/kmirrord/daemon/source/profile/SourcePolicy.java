@@ -44,6 +44,12 @@ public record SourcePolicy(
         return patterns.isEmpty() ? "nothing" : String.join(",", patterns);
     }
 
+    /** Returns whether the profile has rules for ACLs. */
+    public boolean narrowsAcls() {
+        AclScope allowed = acls;
+        return allowed != null && allowed.hasRules();
+    }
+
     /** Returns whether a mirror may add and remove an ACL on the destination. */
     public boolean allows(AclBinding acl) {
         AclScope allowed = acls;

@@ -7,6 +7,7 @@ import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.fake.FakeAcls;
 import io.kmirrord.daemon.fake.FakeAdmin;
 import io.kmirrord.daemon.fake.FakeGroups;
+import io.kmirrord.daemon.source.profile.SourcePolicy;
 import io.kmirrord.daemon.sync.acls.AclTexts;
 import io.kmirrord.daemon.sync.configs.ReplicaDrift;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
@@ -17,10 +18,13 @@ import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.brokers.FeatureLevel;
 import io.kmirrord.statemachine.brokers.GroupFeature;
 import io.kmirrord.statemachine.codec.ReadinessCodec;
+import io.kmirrord.statemachine.settings.AclRule;
+import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statetopic.AclScope;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -209,6 +213,31 @@ final class InheritedSitesTest {
         assertThat(expect(Precaution.ACLS, Risk.ACLS_MISSING).settings()).isEmpty();
         site.acls.put(WRITE);
         expect(Precaution.ACLS, Risk.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"'' | " + AclSettings.ALL, "group;other;*;*;* | topic;orders;*;*;User:app"})
+    void theAdvisedSyncHasNoRulesAndWidensNoNarrowProfile(String allowed, String advised) {
+        config.clear();
+        set(Map.of());
+        AclScope profile = new AclScope(new AclSettings(true, allowed.isEmpty() ? List.of() : AclRule.list(allowed), List.of(), 0));
+        source.policy(new SourcePolicy(null, profile, "the profile"));
+        source.fakeAcls().put(WRITE);
+
+        ReadinessItem item = expect(Precaution.ACLS, Risk.ACLS_NOT_SYNCED);
+        assertThat(item.settings()).isEqualTo(Map.of("acls.sync.enabled", "true"));
+        assertThat(item.steps()).extracting(Step::text).containsExactly("acls.allowed=" + advised);
+    }
+
+    @Test
+    void existingRulesAreExtended() {
+        set(Map.of("acls.include", "group;other;*;*;*"));
+        source.fakeAcls().put(WRITE);
+
+        assertThat(expect(Precaution.ACLS, Risk.ACLS_NOT_SYNCED).settings())
+                .isEqualTo(Map.of("acls.include", "group;other;*;*;*,topic;orders;*;*;User:app"));
     }
 
     @Test

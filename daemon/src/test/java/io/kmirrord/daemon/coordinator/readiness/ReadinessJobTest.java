@@ -84,6 +84,12 @@ final class ReadinessJobTest {
         site.states.configure("m", "source", config, List.of(".*"));
     }
 
+    /** A daemon of 0.7.0 cannot sync ACLs without rules. */
+    private void needRules() {
+        site.topic.put(
+                new RecordKey.Heartbeat(2), new RecordValue.Heartbeat(1, "host", "0.7.0", true, site.clock.get(), ""));
+    }
+
     private void evaluate(long timeoutMs) {
         job.serve(new RecordKey.Request("m", "r"), new DaemonRequest.ReadinessRequest(site.clock.get() + timeoutMs));
         details = site.topic
@@ -135,6 +141,7 @@ final class ReadinessJobTest {
 
     @Test
     void theSuggestedSyncSelectsOnlyTheApplicationsAndTheirDenials() {
+        needRules();
         String app = "User:CN=a.b,OU=c";
         AclBinding[] own = {
             FakeAcls.read("orders", app),
@@ -163,6 +170,7 @@ final class ReadinessJobTest {
 
     @Test
     void aSyncThatCouldDoHarmIsNotInTheCommand() {
+        needRules();
         source.fakeAcls()
                 .put(
                         FakeAcls.read("*", "User:app"),
@@ -187,6 +195,7 @@ final class ReadinessJobTest {
 
     @Test
     void prefixesOfOurOwnResourcesAreNotSynced() {
+        needRules();
         topic("_schemas", Desired.MIRRORING);
         AccessControlEntry allow = FakeAcls.read("any", "User:app").entry();
         source.fakeAcls()
@@ -201,6 +210,7 @@ final class ReadinessJobTest {
     @ParameterizedTest
     @CsvSource({"200, ACLS_NOT_SYNCED, ACLS_MISSING", "2000, ACLS_TOO_MANY, ACLS_TOO_MANY"})
     void manyNamesNeverMakeTheSettingsInvalid(int groups, Risk before, Risk after) {
+        needRules();
         for (int group = 0; group < groups; group++) {
             String principal = "User:CN=application-" + group % 40 + ",OU=shop";
             source.fakeAcls()
