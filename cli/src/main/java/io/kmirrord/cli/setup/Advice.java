@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
+import io.kmirrord.cli.setup.SetupReport.Step;
 import io.kmirrord.statemachine.permission.Coverage;
 import io.kmirrord.statemachine.permission.Resource;
 import io.kmirrord.statemachine.permission.Scope;
@@ -141,16 +142,16 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, NodeSet
      *
      * @param adminFiles the administrators' client files by cluster, as words of a command
      */
-    List<SetupReport.Step> steps(Map<String, String> adminFiles) {
-        List<SetupReport.Step> steps = preparation(adminFiles, site.clusters());
+    List<Step> steps(Map<String, String> adminFiles) {
+        List<Step> steps = preparation(adminFiles, site.clusters());
         site.installed().forEach(cluster -> steps.add(installation(cluster)));
         steps.addAll(mirrorSteps());
         return steps;
     }
 
     /** Returns only the steps that the changes of a rerun need. */
-    List<SetupReport.Step> steps(Map<String, String> adminFiles, Rerun rerun) {
-        List<SetupReport.Step> steps = preparation(
+    List<Step> steps(Map<String, String> adminFiles, Rerun rerun) {
+        List<Step> steps = preparation(
                 adminFiles,
                 site.clusters().stream()
                         .filter(cluster -> rerun.isRepeated()
@@ -169,14 +170,11 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, NodeSet
             String topics = Commands.word(String.join(",", rerun.unstarted()));
             steps.add(step("Start the new topics.", mirrorctl + "start " + mirror + " --topics " + topics));
         }
-        if (!site.options().oneWay() && !site.source().hasStateTopic()) {
-            steps.add(step("Prepare the way back.", mirrorctl + "plan switchover " + mirror + " --prepare"));
-        }
         return steps;
     }
 
     /** Kafka restarts only for its own settings and the bridge's. */
-    private Optional<SetupReport.Step> update(ClusterFacts cluster, Rerun rerun) {
+    private Optional<Step> update(ClusterFacts cluster, Rerun rerun) {
         List<String> changed = new ArrayList<>(rerun.changed(layout.out().resolve(cluster.name())));
         changed.addAll(rerun.changed(layout.secrets().resolve(cluster.name())));
         changed.removeAll(List.of(GrantsScript.FILE, GrantsScript.REVOKE_FILE, BrokerChanges.FILE));
@@ -185,12 +183,11 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, NodeSet
             return Optional.of(installation(cluster));
         }
         if (changed.isEmpty()) {
-            return Optional.of(brokerAdvice(cluster))
-                    .filter(advice -> !advice.isEmpty())
-                    .map(advice -> new SetupReport.Step(
-                            "Review the broker settings of " + cluster.name() + ".", advice, List.of()));
+            String text = "Review the broker settings of " + cluster.name() + ".";
+            return Optional.of(new Step(text, brokerAdvice(cluster), List.of()))
+                    .filter(step -> !step.details().isEmpty());
         }
-        return Optional.of(new SetupReport.Step(
+        return Optional.of(new Step(
                 "On each broker of " + cluster.name() + ", copy " + nodeDirectories(cluster) + ", and install the files"
                         + (changed.contains(NodeFiles.DAEMON_FILE) ? "; then restart the daemon" : "")
                         + ". Kafka needs no restart.",
@@ -220,16 +217,14 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, NodeSet
     }
 
     /** @param granting the clusters whose scripts are to be run */
-    private List<SetupReport.Step> preparation(Map<String, String> adminFiles, List<ClusterFacts> granting) {
-        List<SetupReport.Step> steps = new ArrayList<>();
+    private List<Step> preparation(Map<String, String> adminFiles, List<ClusterFacts> granting) {
+        List<Step> steps = new ArrayList<>();
         List<String> missing = missingCredentials();
         if (!missing.isEmpty()) {
-            steps.add(new SetupReport.Step(
-                    "Supply these credentials, with mode 0600, and run setup again.", missing, List.of()));
+            steps.add(new Step("Supply these credentials, with mode 0600, and run setup again.", missing, List.of()));
         }
         String[] scripts = granting.stream()
-                .filter(cluster ->
-                        new GrantsScript(site, cluster, layout).text().isPresent())
+                .filter(cluster -> new GrantsScript(site, cluster, layout).isNeeded())
                 .map(cluster -> "sh " + layout.word(cluster.name() + "/" + GrantsScript.FILE) + " "
                         + adminFiles.getOrDefault(cluster.name(), "ADMIN_CLIENT_FILE"))
                 .toArray(String[]::new);
@@ -259,7 +254,7 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, NodeSet
         return List.copyOf(missing);
     }
 
-    private SetupReport.Step installation(ClusterFacts cluster) {
+    private Step installation(ClusterFacts cluster) {
         BrokerChanges changes = brokers(cluster);
         boolean archives = site.options().archives();
         List<String> details = new ArrayList<>();
@@ -278,7 +273,7 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, NodeSet
         } else {
             commands.addAll(List.of("systemctl restart kafka", "systemctl enable --now kmirrord@main"));
         }
-        return new SetupReport.Step(
+        return new Step(
                 "On one node of " + cluster.name() + " at a time, "
                         + (archives ? "unpack the archives" : "install the packages") + ", copy "
                         + nodeDirectories(cluster)
@@ -287,10 +282,10 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, NodeSet
                 commands);
     }
 
-    private List<SetupReport.Step> mirrorSteps() {
+    private List<Step> mirrorSteps() {
         String mirrorctl = "mirrorctl --cluster " + site.destination().name() + " ";
         String mirror = site.source().name();
-        List<SetupReport.Step> steps = new ArrayList<>();
+        List<Step> steps = new ArrayList<>();
         String urls = site.accounts().stream()
                 .filter(account -> site.folder(account).isEmpty())
                 .map(account -> credentials(account).client())
@@ -307,9 +302,6 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, NodeSet
                 "export MIRRORCTL_CLUSTERS=" + layout.word(Layout.OPERATOR_CLUSTERS),
                 mirrorctl + "apply -f " + layout.word(Layout.MIRRORS),
                 mirrorctl + "start " + mirror));
-        if (!site.options().oneWay()) {
-            steps.add(step("Prepare the way back.", mirrorctl + "plan switchover " + mirror + " --prepare"));
-        }
         steps.add(step(
                 "Create the applications' users and quotas on "
                         + site.destination().name() + ", and test the applications in a drill. Replace TOPIC.",
@@ -319,7 +311,7 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, NodeSet
         return steps;
     }
 
-    private static SetupReport.Step step(String text, String... commands) {
-        return new SetupReport.Step(text, List.of(), List.of(commands));
+    private static Step step(String text, String... commands) {
+        return new Step(text, List.of(), List.of(commands));
     }
 }

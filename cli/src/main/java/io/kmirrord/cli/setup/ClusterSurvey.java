@@ -2,15 +2,12 @@
 package io.kmirrord.cli.setup;
 
 import io.kmirrord.cli.cluster.AdminSession;
-import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.statemachine.brokers.FeatureLevel;
-import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.kafka.AdminBrokers;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.ClusterBrokers;
-import io.kmirrord.statetopic.kafka.Login;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -54,14 +51,6 @@ record ClusterSurvey(AdminSession session) {
     static ClusterFacts read(String name, StateTopicConfig config, Predicate<String> synced) {
         try (AdminSession session = AdminSession.open(config)) {
             return new ClusterSurvey(session).facts(name, config, synced);
-        } catch (CliException e) {
-            if (e.error() != CliError.NOT_AUTHORIZED) {
-                throw e;
-            }
-            // Every read that setup cannot do without needs this permission.
-            throw CliError.NOT_AUTHORIZED.withRemedy(
-                    "pass the client file of an administrator of " + name,
-                    Login.grantee(config.clientProperties()).needs(Permission.DESCRIBE_CLUSTER.onCluster()));
         }
     }
 

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -108,7 +107,7 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
             topics=$(tool kafka-topics --list)
             if [ "${KMIRRORD_UNINSTALLED:-}" != true ] && printf '%%s\\n' "$topics" | grep -qxF -e %1$s; then
                 stop "Nothing was changed: %2$s still has its state topic, so a mirror or a failback may need the grants." \\
-                    "Follow docs/runbooks/uninstall.md first. If the topic must stay, repeat this command with KMIRRORD_UNINSTALLED=true before it."
+                    "Follow Uninstall in docs/start/install.md first. If the topic must stay, repeat this command with KMIRRORD_UNINSTALLED=true before it."
             fi
             """;
 
@@ -145,13 +144,14 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
             esac
             """;
 
-    /** Returns nothing if the cluster needs neither users nor ACLs. */
-    Optional<String> text() {
+    /** Returns whether the cluster needs users or ACLs, and so the scripts. */
+    boolean isNeeded() {
+        return !created().isEmpty() || !site.grants(cluster).isEmpty();
+    }
+
+    String text() {
         List<Account> created = created();
         Map<String, List<Grant>> grants = site.grants(cluster);
-        if (created.isEmpty() && grants.isEmpty()) {
-            return Optional.empty();
-        }
         StringBuilder text =
                 start(FILE, "Creates kmirrord's users and ACLs on " + cluster.name() + ". It removes nothing");
         text.append(created.isEmpty() ? "" : USERS)
@@ -173,7 +173,7 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
                     .append(commands(grants, "    "))
                     .append("fi\n");
         }
-        return Optional.of(text + "\necho '" + cluster.name() + ": users and ACLs are in place'\n");
+        return text + "\necho '" + cluster.name() + ": users and ACLs are in place'\n";
     }
 
     private List<Account> created() {
@@ -184,13 +184,10 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
         return new StringBuilder(START.formatted(cluster.name(), Commands.word(cluster.addresses()), purpose, file));
     }
 
-    /** Returns the script that undoes that of {@link #text}, if there is one. */
-    Optional<String> revocation() {
+    /** Returns the script that undoes that of {@link #text}. */
+    String revocation() {
         List<Account> created = created();
         Map<String, List<Grant>> grants = site.grants(cluster);
-        if (created.isEmpty() && grants.isEmpty()) {
-            return Optional.empty();
-        }
         StringBuilder text = start(REVOKE_FILE, "Removes the users and ACLs of " + FILE + " from " + cluster.name());
         if (site.installed().contains(cluster)) {
             text.append(UNUSED.formatted(Commands.word(cluster.stateTopic()), cluster.name()));
@@ -206,7 +203,7 @@ record GrantsScript(Site site, ClusterFacts cluster, Layout layout) {
         if (!grants.isEmpty()) {
             text.append(REMAINING.formatted(options("--principal", grants.keySet().stream())));
         }
-        return Optional.of(text + "\necho '" + cluster.name() + ": the grants are revoked'\n");
+        return text + "\necho '" + cluster.name() + ": the grants are revoked'\n";
     }
 
     /** Where everyone is allowed, a resource that loses its last ACL becomes open, so those ACLs stay. */

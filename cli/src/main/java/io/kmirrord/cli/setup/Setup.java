@@ -7,9 +7,11 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.Endpoint;
 import io.kmirrord.statemachine.OffsetGaps;
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.GroupSettings;
 import io.kmirrord.statetopic.TopicPatterns;
+import io.kmirrord.statetopic.kafka.Login;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,7 +51,11 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
                 failure = CliError.BAD_SETUP.with(
                         "a client file without bootstrap.servers", "that property, or " + bootstrapOption);
             } else if (e.error() == CliError.NOT_AUTHORIZED) {
-                failure = e.withRemedy("pass an administrator's client file with " + configOption);
+                // Every read that setup cannot do without needs this permission.
+                failure = CliError.NOT_AUTHORIZED.withRemedy(
+                        "pass an administrator's client file with " + configOption,
+                        Login.grantee(endpoint.config().clientProperties())
+                                .needs(Permission.DESCRIBE_CLUSTER.onCluster()));
             }
             throw endpoint.naming(failure)
                     .filling(CliException.BOOTSTRAP, bootstrapOption)
@@ -64,13 +70,9 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
         GeneratedDirectory secrets = new GeneratedDirectory(layout.secrets(), true);
         try {
             Optional<MirrorDefinition> earlier = earlierMirror(out);
-            Site checked = Site.of(options, destination, source);
+            Site site = Site.of(withOffsetGap(earlier), destination, source).withKeyStores(layout.secrets());
             Passwords passwords = Passwords.read(layout.secrets());
-            checked.accounts().forEach(passwords::add);
-            Site site = offsetGap(earlier)
-                    .map(gap -> Site.of(options.with(OffsetGaps.SETTING, gap), destination, source))
-                    .orElse(checked)
-                    .withKeyStores(layout.secrets());
+            site.accounts().forEach(passwords::add);
             site.accounts().forEach(passwords::addKeyStore);
 
             Map<String, NodeSettings> nodes = NodeSettings.read(site, out);
@@ -118,11 +120,12 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
                 .findFirst();
     }
 
-    /** Returns the gap of the previous run, unless an option sets it. */
-    private Optional<String> offsetGap(Optional<MirrorDefinition> earlier) {
-        if (options.settings().containsKey(OffsetGaps.SETTING)) {
-            return Optional.empty();
-        }
-        return earlier.map(MirrorDefinition::settings).map(settings -> settings.get(OffsetGaps.SETTING));
+    /** Keeps the gap of the previous run, unless an option sets it. */
+    private SetupOptions withOffsetGap(Optional<MirrorDefinition> earlier) {
+        return earlier.map(MirrorDefinition::settings)
+                .map(settings -> settings.get(OffsetGaps.SETTING))
+                .filter(_ -> !options.settings().containsKey(OffsetGaps.SETTING))
+                .map(gap -> options.with(OffsetGaps.SETTING, gap))
+                .orElse(options);
     }
 }

@@ -29,9 +29,10 @@ record SiteFiles(Site site, Layout layout, Passwords passwords, Map<String, Node
         }
         for (ClusterFacts cluster : site.clusters()) {
             GrantsScript scripts = new GrantsScript(site, cluster, layout);
-            scripts.text().ifPresent(script -> files.put(cluster.name() + "/" + GrantsScript.FILE, script));
-            scripts.revocation()
-                    .ifPresent(script -> files.put(cluster.name() + "/" + GrantsScript.REVOKE_FILE, script));
+            if (scripts.isNeeded()) {
+                files.put(cluster.name() + "/" + GrantsScript.FILE, scripts.text());
+                files.put(cluster.name() + "/" + GrantsScript.REVOKE_FILE, scripts.revocation());
+            }
         }
         for (ClusterFacts cluster : site.installed()) {
             nodeFiles(cluster).files().forEach((path, text) -> files.put(cluster.name() + "/" + path, text));
