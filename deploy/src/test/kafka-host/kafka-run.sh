@@ -11,4 +11,8 @@ kafka-acls.sh) main=AclCommand ;;
 kafka-get-offsets.sh) main=GetOffsetShell ;;
 kafka-transactions.sh) main=TransactionsCommand ;;
 esac
-exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '/opt/kafka/libs/*' "org.apache.kafka.tools.$main" "$@"
+# A script of grants runs a tool dozens of times, and each run mostly loads classes.
+archive=/tmp/$main.jsa
+[ -s "$archive" ] && sharing=SharedArchiveFile || sharing=ArchiveClassesAtExit
+exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xlog:disable "-XX:$sharing=$archive" -cp '/opt/kafka/libs/*' \
+    "org.apache.kafka.tools.$main" "$@"

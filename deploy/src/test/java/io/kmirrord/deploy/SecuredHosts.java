@@ -38,12 +38,24 @@ final class SecuredHosts {
             transaction.state.log.replication.factor=%4$d
             """;
 
+    /** The settings that replace SCRAM with client certificates. */
+    static final String MUTUAL_TLS = """
+            listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,CLIENTS:SSL
+            ssl.client.auth=required
+            ssl.truststore.type=PEM
+            ssl.truststore.location=/opt/trust.pem
+            """;
+
     private final Path folder;
     private final CertificateAuthority authority;
 
     SecuredHosts(Path folder) {
         this.folder = folder;
         authority = CertificateAuthority.create(folder.resolve("authority"));
+    }
+
+    CertificateAuthority authority() {
+        return authority;
     }
 
     /**
@@ -68,6 +80,7 @@ final class SecuredHosts {
             KafkaHost node = KafkaHost.boot(folder, name, id);
             started.add(node);
             Files.writeString(node.host().path("/opt/broker.pem"), Files.readString(certificate));
+            Files.writeString(node.host().path("/opt/trust.pem"), Files.readString(authority.trustPem()));
             node.installKafka(SETTINGS.formatted(id, voters, node.address(), nodes) + settings);
         }
     }

@@ -76,18 +76,33 @@ public final class CertificateAuthority {
      * @param subjectNames as keytool writes them: {@code dns:localhost}, {@code ip:127.0.0.1}
      */
     public IssuedCertificate issue(String name, String... subjectNames) {
-        return issue(name, null, LONG, subjectNames);
+        return issue(name, "CN=" + name, null, LONG, subjectNames);
+    }
+
+    /**
+     * Issues a client certificate that is valid for ten years.
+     *
+     * @param name of its files
+     * @param subject a distinguished name as in RFC 2253
+     */
+    public IssuedCertificate issueTo(String name, String subject) {
+        // Escaped, because the encoding of a command line depends on the locale.
+        StringBuilder ascii = new StringBuilder();
+        for (byte next : subject.getBytes(StandardCharsets.UTF_8)) {
+            ascii.append(next < 0 ? "\\%02X".formatted(next) : Character.toString(next));
+        }
+        return issue(name, ascii.toString(), null, LONG);
     }
 
     /** Issues a certificate that expired yesterday. */
     public IssuedCertificate issueExpired(String name, String... subjectNames) {
-        return issue(name, "-3d", Duration.ofDays(2), subjectNames);
+        return issue(name, "CN=" + name, "-3d", Duration.ofDays(2), subjectNames);
     }
 
     private synchronized IssuedCertificate issue(
-            String name, @Nullable String start, Duration validity, String... subjectNames) {
+            String name, String subject, @Nullable String start, Duration validity, String... subjectNames) {
         List<String> options = new ArrayList<>(
-                List.of("-dname", "CN=" + name, "-signer", ALIAS, "-validity", String.valueOf(validity.toDays())));
+                List.of("-dname", subject, "-signer", ALIAS, "-validity", String.valueOf(validity.toDays())));
         if (subjectNames.length > 0) {
             options.addAll(List.of("-ext", "san=" + String.join(",", subjectNames)));
         }

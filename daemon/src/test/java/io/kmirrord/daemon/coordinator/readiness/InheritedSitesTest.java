@@ -222,7 +222,8 @@ final class InheritedSitesTest {
     void theAdvisedSyncHasNoRulesAndWidensNoNarrowProfile(String allowed, String advised) {
         config.clear();
         set(Map.of());
-        AclScope profile = new AclScope(new AclSettings(true, allowed.isEmpty() ? List.of() : AclRule.list(allowed), List.of(), 0));
+        AclScope profile = new AclScope(
+                new AclSettings(true, allowed.isEmpty() ? List.of() : AclRule.list(allowed), List.of(), 0));
         source.policy(new SourcePolicy(null, profile, "the profile"));
         source.fakeAcls().put(WRITE);
 
