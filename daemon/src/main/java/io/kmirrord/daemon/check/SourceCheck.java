@@ -228,7 +228,7 @@ final class SourceCheck {
                     name,
                     "leader epochs",
                     "the source reports none for at least one partition, and without them a diverged log cannot be detected",
-                    "use a source with the protocol of Kafka 2.1 or later, on which every partition has had a leader; see docs/deploy/hosted-sources.md");
+                    "use a source with the protocol of Kafka 2.1 or later, on which every partition has had a leader; see docs/deploy/sources.md");
         } else if (topic.highestEpoch() > highest) {
             findings.topic(
                     name, "leader epochs", "the source reports one above the limit of " + highest, "exclude the topic");

@@ -38,11 +38,8 @@ final class BenchIT {
         "outage, '2.5 MB/s, 15 s outage, warm'",
         "small-batches, '50 partitions, warm'",
         "replicas, '1 KB random, 6 partitions, warm'",
-        "failover, '24 partitions, warm'",
-        "large-failover, '500 partitions, warm'",
-        "idle-bridge, 'with the agent, warm'",
         "rpo, 'batches of 1 KB, warm'",
-        "busy-partitions, 'daemon start, 2,500 partitions, warm'"
+        "lost-source, '`plan failback west`, after the failover, s, cold'"
     })
     void aBenchmarkFillsEveryCellOfItsRow(String name, String row) throws Exception {
         requireRow(row, "--only=" + name);
@@ -52,9 +49,9 @@ final class BenchIT {
     @CsvSource({
         "idle, 100 topics, '1 mirror, 100 topics, 50 groups, warm'",
         "steady, TLS, 'MirrorMaker 2: destination CPU ÷ direct'",
+        "failover, 'defaults|hung', 'hung follower, cold'",
         "moves, loopback, 'failback, loopback, cold'",
-        "failback, '1,000', '1,000 partitions, warm'",
-        "truncations, many, 'many partitions, 50 × 2 MB: `failover --consistent`, cold'"
+        "failback, '1,000', '1,000 partitions, warm'"
     })
     void aCaseFillsEveryCellOfItsRow(String name, String selected, String row) {
         requireRow(row, "--only=" + name, "--case=" + selected);

@@ -35,7 +35,14 @@ public final class BenchCommand implements Callable<Integer> {
     private static final long FULL_MEGABYTES = 2_000;
     private static final Duration IDLE_LIMIT = Duration.ofMinutes(5);
     private static final List<String> WITH_CASES = List.of(
-            SteadyCost.NAME, CatchUp.NAME, MoveTime.NAME, FailbackTime.NAME, Truncations.NAME, Growth.NAME, "idle");
+            SteadyCost.NAME,
+            CatchUp.NAME,
+            MoveTime.NAME,
+            FailbackTime.NAME,
+            Growth.NAME,
+            "idle",
+            FailoverTime.NAME,
+            "lost-source");
 
     private final Console console;
 
@@ -63,7 +70,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--case",
             paramLabel = "TEXT",
             description =
-                    "With --only steady, catch-up, moves, failback, truncations, idle or growth, run only the cases whose name contains TEXT.")
+                    "With --only steady, catch-up, failover, lost-source, moves, failback, idle or growth, run only the cases whose name contains TEXT.")
     private String cases = "";
 
     @Option(
@@ -106,8 +113,14 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--outage",
             paramLabel = "SECONDS",
-            description = "Duration of the outage in that benchmark; default ${DEFAULT-VALUE}.")
+            description = "Duration of the outage in the benchmarks outage and lost-source; default ${DEFAULT-VALUE}.")
     private int outageSeconds = OutageRecovery.OUTAGE_SECONDS;
+
+    @Option(
+            names = "--partitions",
+            paramLabel = "N",
+            description = "Partitions in the benchmark lost-source; default ${DEFAULT-VALUE}.")
+    private int partitions = LostSource.PARTITIONS;
 
     @Option(names = "--json", paramLabel = "FILE", description = "File for the raw results; default ${DEFAULT-VALUE}.")
     private Path json = Path.of("target", "bench.json");
@@ -169,10 +182,11 @@ public final class BenchCommand implements Callable<Integer> {
         if (switchover && (latency || quick || !only.isEmpty())) {
             throw CliError.CONTRADICTION.with("--switchover", latency ? "--latency" : quick ? "--quick" : "--only");
         }
-        if (sourceRate < 1 || outageSeconds < 1) {
+        if (sourceRate < 1 || outageSeconds < 1 || partitions < 1) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "--source-rate " + sourceRate + ", --outage " + outageSeconds + ": both must be at least 1");
+                    "--source-rate " + sourceRate + ", --outage " + outageSeconds + ", --partitions " + partitions
+                            + ": each must be at least 1");
         }
         List<Benchmark> selected = selected();
         var results = new Results(
@@ -213,6 +227,7 @@ public final class BenchCommand implements Callable<Integer> {
         List<Benchmark> named = Benchmarks.all().stream()
                 .filter(each -> name.isEmpty() || each.name().equals(name))
                 .map(each -> each instanceof OutageRecovery ? new OutageRecovery(sourceRate, outageSeconds) : each)
+                .map(each -> each instanceof LostSource ? new LostSource(partitions, outageSeconds) : each)
                 .toList();
         return named.isEmpty() ? List.of(new Throughput(matching(Throughput.ALL), false)) : named;
     }

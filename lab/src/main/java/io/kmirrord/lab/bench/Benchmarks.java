@@ -18,18 +18,14 @@ final class Benchmarks {
         all.add(new EndToEnd(EndToEnd.NETWORKS));
         all.add(new CatchUp());
         all.add(new OutageRecovery(OutageRecovery.MEGABYTES_PER_SECOND, OutageRecovery.OUTAGE_SECONDS));
-        all.add(new IdleBridge());
+
         all.add(new IdleDaemon());
         all.add(new SwitchoverPause());
-        all.add(new CommandLatency());
-        all.add(new BusyPartitions());
-        all.add(FailoverTime.SMALL);
-        all.add(FailoverTime.LARGE);
-        all.add(new SiteFailover());
+        all.add(new LostSource(LostSource.PARTITIONS, OutageRecovery.OUTAGE_SECONDS));
+        all.add(new FailoverTime());
         all.add(new MoveTime());
         all.add(new FailbackTime());
-        all.add(new FailbackBytes());
-        all.add(new Truncations());
+
         all.add(new Growth());
         all.add(new RpoCost());
         return all;

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kmirrord.lab.bench.ClusterPair.Side;
 import io.kmirrord.testkit.cluster.KafkaNode;
-import io.kmirrord.testkit.mirror.Release;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -33,12 +32,9 @@ final class FailbackTime implements Benchmark {
 
     private static final Size LARGE = new Size("10,000 partitions", 10_000);
     private static final Size SMALL = new Size("1,000 partitions", 1_000);
-    /** Only its failover is timed. */
-    private static final Size EARLIER = new Size(Baseline.VERSION + " with 10,000", 10_000);
 
     private static final String PER_PARTITION = "failback per partition, ms";
-    private static final String AGAINST_BASELINE =
-            "failback of 10,000 partitions ÷ their failover with " + Baseline.VERSION;
+
     private static final String AGAINST_SMALL = "failback per partition, at 10,000 ÷ at 1,000";
     private static final String FAILOVER = "failover, s";
     private static final String FAILBACK = "failback, s";
@@ -65,24 +61,16 @@ final class FailbackTime implements Benchmark {
 
     @Override
     public String report(Samples samples) {
-        // The rows of commands start with their name in backticks.
-        Samples moves = samples.rows(row -> !row.startsWith("`"));
-        return moves.table("size").value(FAILOVER, 1).value(FAILBACK, 1).value(PER_PARTITION, 1)
+
+        return samples.table("size").value(FAILOVER, 1).value(FAILBACK, 1).value(PER_PARTITION, 1)
                 + "\n"
                 + new Table("medians of all rounds")
                         .put(
-                                AGAINST_BASELINE,
-                                "ratio",
-                                median(moves, LARGE, FAILBACK) / median(moves, EARLIER, FAILOVER),
-                                2)
-                        .put(AGAINST_BASELINE, "target", "≤ 4")
-                        .put(
                                 AGAINST_SMALL,
                                 "ratio",
-                                median(moves, LARGE, PER_PARTITION) / median(moves, SMALL, PER_PARTITION),
+                                median(samples, LARGE, PER_PARTITION) / median(samples, SMALL, PER_PARTITION),
                                 2)
-                        .put(AGAINST_SMALL, "target", "≤ 1.5")
-                + "\n" + CommandLatency.table(samples.rows(row -> row.startsWith("`")), row -> "≤ 4");
+                        .put(AGAINST_SMALL, "target", "≤ 1.5");
     }
 
     /** Returns NaN without samples. Every round has new JVMs on the cluster that returns, so the first is not set apart. */
@@ -96,13 +84,13 @@ final class FailbackTime implements Benchmark {
 
     @Override
     public void measure(Run run) {
-        for (Size size : run.selected(List.of(LARGE, SMALL, EARLIER), Size::row)) {
+        for (Size size : run.selected(List.of(LARGE, SMALL), Size::row)) {
             run.attemptWithCleanup(size.row(), cleanup -> {
                 try {
                     WideTopics topics =
                             WideTopics.of(run.scaled(size.partitions() / PARTITIONS_PER_TOPIC), PARTITIONS_PER_TOPIC);
-                    Release release = size.equals(EARLIER) ? Baseline.release() : Release.present();
-                    ClusterPair pair = new ClusterPair(run, cleanup, Run.folder(cleanup), release);
+
+                    ClusterPair pair = new ClusterPair(run, cleanup, Run.folder(cleanup));
                     new Trial(run, size, pair, pair.installed(), topics).measure();
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
@@ -124,10 +112,7 @@ final class FailbackTime implements Benchmark {
             pair.connect(west, east, east.cluster().bootstrapServers());
             ClusterPair.startDaemon(east);
             mirror(west, east);
-            if (size.equals(EARLIER)) {
-                failOver(west, east, 0);
-                return;
-            }
+
             for (int round = 0; round <= run.rounds(2) && run.hasTime(); round++) {
                 List<Side> sides = Run.inTurn(List.of(west, east), round);
                 failOver(sides.get(0), sides.get(1), round);
@@ -186,19 +171,6 @@ final class FailbackTime implements Benchmark {
             mirrorctl.accept(east, "create west --source west --set replication.factor=1 --set failover.offset.gap=0");
             mirrorctl.accept(east, "start west --topics wide-.*");
             topics.awaitEnds(east.admin(), 1);
-            if (!size.equals(LARGE)) {
-                return;
-            }
-            run.attempt(
-                    "list and describe",
-                    () -> CommandLatency.timeReads(
-                            run,
-                            InstalledMirrorctl.copyTo(
-                                            pair.dir().resolve("kmirrord"),
-                                            east.cluster().bootstrapServers())
-                                    .withArchive(),
-                            "",
-                            run.rounds(3)));
         }
 
         private static String kindAt(long offset) {

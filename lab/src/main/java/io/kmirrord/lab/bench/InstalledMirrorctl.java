@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.bench;
 
+import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.testkit.mirror.BridgeJar;
 import io.kmirrord.testkit.process.JavaCommand;
 import java.io.File;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -81,7 +83,7 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
 
     /** Creates the class archive, as the package's installation does; returns this. */
     public InstalledMirrorctl withArchive() {
-        seconds(launcher("--create-class-archive"), Map.of(), ARCHIVE_LIMIT, 0);
+        seconds(launcher("--create-class-archive"), Map.of(), ARCHIVE_LIMIT, code -> code == ExitCode.OK);
         return this;
     }
 
@@ -92,12 +94,13 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
 
     /** As {@link #seconds(String...)}, with more environment variables. */
     public double seconds(Map<String, String> environment, String... arguments) {
-        return seconds(launcher(arguments), environment, LIMIT, 0);
+        return seconds(launcher(arguments), environment, LIMIT, code -> code == ExitCode.OK);
     }
 
-    /** Runs a command and returns its duration. Throws unless it exits with that code. */
-    double seconds(int exitCode, String... arguments) {
-        return seconds(launcher(arguments), Map.of(), LIMIT, exitCode);
+    /** As {@link #seconds(Map, String...)}, but throws only for a usage error or an internal one. */
+    double secondsWithAnyVerdict(Map<String, String> environment, String... arguments) {
+        return seconds(
+                launcher(arguments), environment, LIMIT, code -> code != ExitCode.USAGE && code != ExitCode.INTERNAL);
     }
 
     /** Runs a command with a longer {@code --timeout} and returns its duration. Throws unless it exits with 0. */
@@ -108,7 +111,7 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
     double seconds(Map<String, String> environment, Duration timeout, String... arguments) {
         List<String> command = launcher(arguments);
         command.add("--timeout=" + timeout.toSeconds() + "s");
-        return seconds(command, environment, timeout.plus(LIMIT), 0);
+        return seconds(command, environment, timeout.plus(LIMIT), code -> code == ExitCode.OK);
     }
 
     private List<String> launcher(String... arguments) {
@@ -129,7 +132,10 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
                 .collect(Collectors.joining(File.pathSeparator));
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         return seconds(
-                List.of(java, "-cp", classPath, ListTopics.class.getName(), bootstrapServers), Map.of(), LIMIT, 0);
+                List.of(java, "-cp", classPath, ListTopics.class.getName(), bootstrapServers),
+                Map.of(),
+                LIMIT,
+                code -> code == ExitCode.OK);
     }
 
     /** Returns stdout and stderr of the last command. */
@@ -141,7 +147,8 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
         }
     }
 
-    private double seconds(List<String> command, Map<String, String> environment, Duration limit, int exitCode) {
+    private double seconds(
+            List<String> command, Map<String, String> environment, Duration limit, IntPredicate accepted) {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(home.resolve("output").toFile());
@@ -157,7 +164,7 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
                 if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
                     throw new IllegalStateException(command + " exceeded " + limit.toSeconds() + " s: " + output());
                 }
-                if (process.exitValue() != exitCode) {
+                if (!accepted.test(process.exitValue())) {
                     throw new IllegalStateException(command + " exited with " + process.exitValue() + ": " + output());
                 }
                 return (System.nanoTime() - startNanos) / 1e9;

@@ -4,6 +4,7 @@ package io.kmirrord.lab.bench;
 import io.kmirrord.testkit.process.JavaCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,5 +44,19 @@ record Jvms(List<String> brokers, List<String> daemons) {
         all.add("-XX:-UseSerialGC");
         options.forEach(all::add);
         return List.copyOf(all);
+    }
+
+    /** Runs a tool to its end, and returns its output. Throws unless it exits with 0. */
+    static String output(ProcessBuilder tool) {
+        try {
+            Process process = tool.redirectErrorStream(true).start();
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            if (process.onExit().join().exitValue() != 0) {
+                throw new IOException(output);
+            }
+            return output;
+        } catch (IOException e) {
+            throw new UncheckedIOException(tool.command().getFirst() + " failed: " + e.getMessage(), e);
+        }
     }
 }

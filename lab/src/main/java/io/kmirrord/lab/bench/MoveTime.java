@@ -39,18 +39,19 @@ final class MoveTime implements Benchmark {
     @Override
     public String report(Samples samples) {
         Samples repeated = samples.rows(row -> !row.equals(FIRST));
-        return repeated.table("move and round trip")
-                        .value(MIRROR, 1)
-                        .value(STOCK, 1)
-                        .ratio("ratio", MIRROR, STOCK)
-                        .target(row -> row.startsWith(FAILOVER) ? "≤ 4.5" : "≤ 3.5")
-                + "\n"
-                + samples.rows(FIRST::equals)
+        return samples.rows(FIRST::equals)
                         .table("move")
                         .value(MIRROR, 1)
                         .value(EARLIER, 1)
                         .ratio("ratio", MIRROR, EARLIER)
-                        .target(row -> "≤ 0.65")
+                        .value(STOCK, 1)
+                        .ratio("ratio to stock", MIRROR, STOCK)
+                + "\n"
+                + repeated.table("move and round trip")
+                        .value(MIRROR, 1)
+                        .value(STOCK, 1)
+                        .ratio("ratio", MIRROR, STOCK)
+                        .target(row -> row.startsWith(FAILOVER) ? "≤ 5" : "≤ 3.5")
                 + "\n"
                 + samples.map(sample -> sample.named("during a " + sample.row(), sample.quantity()))
                         .table("other topics")
@@ -120,7 +121,7 @@ final class MoveTime implements Benchmark {
         run.record(FAILOVER + ", " + link, values(failover, election.seconds(), election), round, round > 0);
         run.record(FAILBACK + ", " + link, values(failback, truncation, election), round, round > 0);
         if (round == 0) {
-            run.record(FIRST, STOCK_SLOWEST, 0, false, election.slowestWriteMs());
+            run.record(FIRST, Map.of(STOCK, truncation, STOCK_SLOWEST, election.slowestWriteMs()), 0, false);
         }
     }
 

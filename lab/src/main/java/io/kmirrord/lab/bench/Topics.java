@@ -20,6 +20,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -81,6 +82,18 @@ final class Topics implements AutoCloseable {
             }
         }
         await("topics are removed", () -> matching(names).isEmpty());
+    }
+
+    /** Lets the first of the given replicas lead all partitions of a topic. */
+    void lead(Topic topic, List<Integer> brokers) {
+        move(topic, brokers);
+        await("broker " + brokers.getFirst() + " leads " + topic.name(), Duration.ofSeconds(1), () -> {
+            result(admin.electLeaders(ElectionType.PREFERRED, null).partitions());
+            return result(admin.describeTopics(List.of(topic.name())).allTopicNames()).values().stream()
+                    .flatMap(described -> described.partitions().stream())
+                    .allMatch(partition ->
+                            partition.leader() != null && partition.leader().id() == brokers.getFirst());
+        });
     }
 
     private List<String> matching(Predicate<String> names) {

@@ -191,29 +191,6 @@ final class ReportTest {
                 .doesNotContain("| 10.0 (n=1) | 1.25 (n=1) |");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "30, 995, 1000, | within 2% | within 2% |",
-        "30, 900, 1000, | more than 2% |",
-        "30, 995, 1050, | 2% is not resolved |",
-        "3, 995, 1000, | too few rounds | 2% is not resolved |"
-    })
-    void theAgentsCostIsJudgedOnlyIfTheRoundsAndTheControlResolveIt(
-            int rounds, double agent, double control, String verdict) {
-        List<Sample> samples = new ArrayList<>();
-        for (int round = 1; round <= rounds; round++) {
-            samples.add(new Sample("b", "with the agent", "records per second", round, true, agent + round % 3));
-            samples.add(new Sample("b", "without", "records per second", round, true, 1000));
-            samples.add(new Sample("b", "control, also without", "records per second", round, true, control));
-        }
-
-        assertThat(new IdleBridge().report(new Samples(samples)).lines())
-                .filteredOn(line -> line.startsWith("| records per second |"))
-                .singleElement()
-                .asString()
-                .contains(verdict);
-    }
-
     @Test
     void ratiosPairTheSamplesOfOneRound() {
         Samples samples = new Samples(List.of(
