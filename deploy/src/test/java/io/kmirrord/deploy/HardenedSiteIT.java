@@ -350,7 +350,7 @@ final class HardenedSiteIT {
         }
     }
 
-    /** Follows docs/runbooks/uninstall.md on both clusters. West cannot delete its state topic. */
+    /** Follows Uninstall in docs/start/install.md on both clusters. West cannot delete its state topic. */
     private void retireTheStandby() throws Exception {
         site.operate("mirrorctl --cluster east stop west");
         site.operate("mirrorctl --cluster east delete west");
