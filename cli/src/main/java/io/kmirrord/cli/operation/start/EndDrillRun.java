@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 /** Removes the test records of a drill and resumes mirroring. For one thread; blocks. */
 public record EndDrillRun(
         Invocation call, ChangeMode mode, TopicPatterns patterns, boolean confirmConsumers, boolean overwriteLocal) {
-    public static final String VERB = "end-drill";
+    public static final String VERB = StartRun.END_DRILL;
 
     /** The operator confirmed the truncation of all test records by declaring the drill. */
     private static final long ALL_RECORDS = 1L << 60;
