@@ -13,12 +13,14 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The record of passes that .ci/run keeps, in a repository whose Maven wrapper only writes a report. */
+@Tag("push")
 final class ShardPassesTest {
     private static final String MAVEN = """
             #!/bin/sh

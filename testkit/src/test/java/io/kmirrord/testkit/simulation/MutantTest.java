@@ -25,12 +25,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A deliberately broken state machine is caught by the invariant that it violates. I5 and I10 are outside the machine, so their mutants
  * break the group sync and the bridge.
  */
+@Tag("push")
 final class MutantTest {
     private static final int MAX_HISTORIES = 6_000;
     private static final int LENGTH = 500;
