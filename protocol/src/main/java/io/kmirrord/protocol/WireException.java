@@ -45,6 +45,24 @@ public class WireException extends RuntimeException {
         return new WireException(ErrorCategory.of(error), error, message, cause);
     }
 
+    /** Returns the error of a broker that responds, although the token endpoint or KDC does not. */
+    public static WireException withoutIssuer(String message, @Nullable Throwable cause) {
+        return new IssuerDownException(message, cause);
+    }
+
+    /** Returns whether an error, or one of its causes, is from {@link #withoutIssuer}. */
+    public static boolean lacksIssuer(@Nullable Throwable error) {
+        return error != null && (error instanceof IssuerDownException || lacksIssuer(error.getCause()));
+    }
+
+    private static final class IssuerDownException extends WireException {
+        private static final long serialVersionUID = 1L;
+
+        IssuerDownException(String message, @Nullable Throwable cause) {
+            super(ErrorCategory.RETRY, message, cause);
+        }
+    }
+
     /** An error of the same category and code with another message, caused by this one. */
     public WireException withMessage(String message) {
         return new WireException(category, error, message, this);

@@ -53,7 +53,11 @@ record MirroringCells(PartitionState.Mirroring state, Now now) implements LedCel
             PartitionState.Mirroring noted = state.with(core.withMemory(memory.withTrailingGap(gap)));
             return new MirroringCells(noted, now).fetchProgressed(event).after(List.of(Entry.persist(noted, now)));
         }
-        if (!event.level() || !core.settings().contactIsDue(memory, now.epochMs())) {
+        // After a failback, the source restores its compaction configs once it reads this.
+        boolean first = core.settings().compacted()
+                && memory.contactMs() < core.generation()
+                && core.generation() <= now.epochMs();
+        if (!event.level() || !(first || core.settings().contactIsDue(memory, now.epochMs()))) {
             return Step.move(state.with(core.withMemory(memory)), "progress: failures are forgotten");
         }
         PartitionState.Mirroring next =

@@ -19,6 +19,9 @@ public enum RefusalCode {
     PRODUCER_IDS_NOT_DRAINED(
             "a broker may still hand out producer ids that the source uses", "check the named brokers, then retry"),
     SOURCE_UNREACHABLE("the coordinator cannot use the source", "run `mirrorctl check MIRROR`"),
+    SOURCE_AUTHENTICATION_UNAVAILABLE(
+            "the source responds, but its token endpoint or KDC does not",
+            "restore that service or the network to it; replication then continues, and no failover is needed"),
     SOURCE_OTHER_CLUSTER("the source's address leads to another cluster than expected", "correct the source profile"),
     BAD_PATTERN("a topic pattern is invalid", "correct it"),
     BAD_SETTINGS("the coordinator cannot use the mirror's settings", "correct them with `mirrorctl config`"),

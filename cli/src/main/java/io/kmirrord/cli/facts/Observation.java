@@ -211,13 +211,14 @@ public record Observation(
         }
         int node = report.confirmation().nodeId();
         RecordValue.Heartbeat heartbeat = replicating && report.confirmation().current() ? running(node) : null;
-        return heartbeat == null || heartbeat.atMs() - report.atMs() > REPORTS_MS
-                ? new SourceEnd(
-                        report.sourceLogStart(),
-                        report.sourceEnd(),
-                        report.sourceEndAtMs(),
-                        SourceEnd.Basis.UNCONFIRMED)
-                : new SourceEnd(report.sourceLogStart(), report.sourceEnd(), report.atMs(), SourceEnd.Basis.CONFIRMED);
+        // Not the time of the report: its daemon takes a silent source for confirming for some seconds more.
+        return new SourceEnd(
+                report.sourceLogStart(),
+                report.sourceEnd(),
+                report.sourceEndAtMs(),
+                heartbeat == null || heartbeat.atMs() - report.atMs() > REPORTS_MS
+                        ? SourceEnd.Basis.UNCONFIRMED
+                        : SourceEnd.Basis.CONFIRMED);
     }
 
     /** Returns the heartbeat of a working daemon. One that is dated in the future may be from a daemon that stopped long ago. */

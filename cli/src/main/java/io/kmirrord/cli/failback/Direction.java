@@ -34,6 +34,7 @@ public final class Direction {
     private final List<MirrorTopic> following = new ArrayList<>();
     private final List<PartitionResult> leftOut = new ArrayList<>();
     private final List<String> deleted = new ArrayList<>();
+    private final List<String> recovered = new ArrayList<>();
     private final List<MirrorTopic> drilled = new ArrayList<>();
     private final List<String> notFailedOver = new ArrayList<>();
 
@@ -101,6 +102,11 @@ public final class Direction {
             throw CliError.NOT_AUTHORIZED.withRemedy(
                     "run that command, then retry",
                     "on " + side.name() + ", " + side.caller().needs(needed));
+        } else if (!own.isFollowing()
+                && own.isFollower()
+                && (!onActive.topicId().equals(own.desired().topicId())
+                        || (onReturned != null && !onReturned.topicId().equals(onActive.topicId())))) {
+            recovered.add(own.name());
         } else if (Patterns.parse(own.mirror().definition().excludes()).matches(own.name())) {
             leaveOut(
                     own,
@@ -322,6 +328,10 @@ public final class Direction {
         if (!deleted.isEmpty()) {
             notes.add("deleted on " + active.name() + ", and unchanged on " + returned.name() + ": "
                     + Texts.some(deleted));
+        }
+        if (!recovered.isEmpty()) {
+            notes.add("recovered topics that differ between the clusters, and stay as they are: "
+                    + Texts.some(recovered));
         }
         if (!notFailedOver.isEmpty()) {
             notes.add("not failed over, and still mirrored to " + active.name() + ": " + Texts.some(notFailedOver));

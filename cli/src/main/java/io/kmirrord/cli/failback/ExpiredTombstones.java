@@ -4,7 +4,6 @@ package io.kmirrord.cli.failback;
 import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.bridge.truncation.Truncation;
 import io.kmirrord.cli.cluster.TopicLookup;
-import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.TombstoneHistory;
 import java.util.HashMap;
@@ -61,19 +60,5 @@ public record ExpiredTombstones(Direction direction, Map<String, TombstoneHistor
                         truncation,
                         (key, one) -> found.writtenAfter(one.sinceMs()).kind() == Obstacle.Kind.NONE ? null : one));
         return late.values().stream().map(Late::partition).collect(Collectors.toSet());
-    }
-
-    /** Returns a reminder about the topics whose deadline the operator has extended. */
-    List<String> notes() {
-        List<String> extended = histories.entrySet().stream()
-                .filter(one -> one.getValue().pausedMs() > 0
-                        || !one.getValue().earlier().isEmpty())
-                .map(Map.Entry::getKey)
-                .toList();
-        return extended.isEmpty()
-                ? List.of()
-                : List.of("once " + direction.returned().name()
-                        + " has caught up, restore the compaction configs of these topics on "
-                        + direction.active().name() + ": " + Texts.some(extended));
     }
 }

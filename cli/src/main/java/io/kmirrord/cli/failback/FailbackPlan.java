@@ -38,7 +38,7 @@ public record FailbackPlan(
         OlderRecords older,
         List<String> uploaded,
         TruncationForecast forecast,
-        ExpiredTombstones tombstones,
+
         FromScratch fromScratch,
         Optional<Set<String>> liveGroups) {
 
@@ -116,7 +116,9 @@ public record FailbackPlan(
             flags.add("--active " + active());
             String doubt = divergence.recent().isEmpty()
                     ? "no client has written to " + Texts.some(divergence.unused()) + " since the failover"
-                    : "both clusters were written after the failover; stop the producers on " + returned();
+                    : returned()
+                            + " has offsets from after the failover too. Unless they are only the markers of transactions that timed out, both clusters were written; stop any producers on "
+                            + returned();
             condition = doubt + ". Only if the applications use " + active() + ", and the failover was not a drill, ";
         }
         if (consent.active().isEmpty() && flags.isEmpty() && !liveGroups.equals(Optional.of(Set.of()))) {
@@ -288,7 +290,7 @@ public record FailbackPlan(
         notes.addAll(direction.notes());
         notes.addAll(reverse.notes());
         notes.addAll(older.notes());
-        notes.addAll(tombstones.notes());
+
         return notes;
     }
 }

@@ -6,6 +6,7 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,14 @@ record MirrorTopic(MirrorSnapshot mirror, DesiredTopic desired) {
     /** Returns whether it is meant to follow its source, now or after a resume. */
     boolean isFollowing() {
         return desired.state() != Desired.STOPPED;
+    }
+
+    /** Returns whether it is a recovered topic that the mirror has only with its topic. */
+    boolean isFollower() {
+        return !mirror.definition().includes().contains(name())
+                && Names.ofRecovered(name())
+                        .filter(mirror.topics()::containsKey)
+                        .isPresent();
     }
 
     /** Returns whether every partition has completed the stop. */

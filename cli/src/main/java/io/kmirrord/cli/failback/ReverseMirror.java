@@ -209,7 +209,8 @@ public record ReverseMirror(
         TopicPatterns excluded = Patterns.parse(forward.definition().excludes());
         List<String> behind = pairs.topicsOf(forward, existing).stream()
                 .filter(direction.active().existing()::containsKey)
-                .filter(topic -> !isRetired(direction, forward, topic))
+                .filter(topic -> !isRetired(direction, forward, topic)
+                        && Names.ofRecovered(topic).isEmpty())
                 .filter(topic -> !excluded.matches(topic))
                 .filter(topic -> !covered.contains(forward.sourceName(topic)) && !pairs.isFollowed(topic))
                 .toList();

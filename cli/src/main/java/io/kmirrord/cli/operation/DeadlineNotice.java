@@ -6,9 +6,9 @@ import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.view.CleanerConfigs;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.TombstoneHistory;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,7 +17,6 @@ import java.util.Set;
 
 /** Notifies the operator how long the compacted topics of a failover or drill can still resume incrementally. Sends no request. */
 final class DeadlineNotice {
-    private static final long WEEK_MS = Duration.ofDays(7).toMillis();
 
     private DeadlineNotice() {}
 
@@ -42,7 +41,7 @@ final class DeadlineNotice {
                         + TombstoneHistory.command(
                                 destination.bootstrapServers(),
                                 one.topic(),
-                                TombstoneHistory.RETENTION + "=" + (one.retentionMs() + WEEK_MS)))
+                                TombstoneHistory.RETENTION + "=" + (one.retentionMs() + CleanerConfigs.EXTENSION_MS)))
                 .toList();
         return noted.withExpiry(new ChangeReport.Expiry(
                         failback.get(0).atMs(), "fail back " + consequence(failback, nowMs), commands))

@@ -11,6 +11,7 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.statemachine.stage.MirroredTopics;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RpoPolicy;
@@ -40,7 +41,7 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics, Gr
 
     /** Returns the effect that the operator must confirm. Throws as {@link #decide} does. */
     public String effect(StateView view) {
-        return isActive(deletable(view)) ? FORGETS + System.lineSeparator() + BALANCERS : FORGETS;
+        return isActive(view, deletable(view)) ? FORGETS + System.lineSeparator() + BALANCERS : FORGETS;
     }
 
     /**
@@ -80,7 +81,7 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics, Gr
                 List.of("delete mirror " + mirror),
                 records,
                 List.of(),
-                Stream.concat(notes(facts).stream(), RpoEffects.closing(view, mirror, limited).stream())
+                Stream.concat(notes(view, facts).stream(), RpoEffects.closing(view, mirror, limited).stream())
                         .toList());
     }
 
@@ -106,12 +107,14 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics, Gr
         return facts;
     }
 
-    /** A drill does not make this cluster the active one. */
-    private static boolean isActive(MirrorSnapshot facts) {
-        return !facts.drilled().containsAll(facts.topics().keySet());
+    /** Neither a drill nor a stop makes this cluster the active one. */
+    private static boolean isActive(StateView view, MirrorSnapshot facts) {
+        Set<String> retired = MirroredTopics.plainlyStopped(view, facts.mirror());
+        return facts.topics().keySet().stream()
+                .anyMatch(topic -> !retired.contains(topic) && !facts.drilled().contains(topic));
     }
 
-    private static List<String> notes(MirrorSnapshot facts) {
+    private static List<String> notes(StateView view, MirrorSnapshot facts) {
         int topics = facts.topics().size();
         var kept = topics == 0
                 ? "no topics are affected"
@@ -119,7 +122,7 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics, Gr
         if (topics == 0) {
             return List.of(kept);
         }
-        return isActive(facts) ? List.of(kept, FORGETS, BALANCERS) : List.of(kept, FORGETS);
+        return isActive(view, facts) ? List.of(kept, FORGETS, BALANCERS) : List.of(kept, FORGETS);
     }
 
     private boolean isStopped(MirrorSnapshot facts, StateView.DesiredTopic desired) {

@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Touch;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.statemachine.stage.MirroredTopics;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -208,7 +209,13 @@ public record DesiredStatePlan(
         } else if (noTopics) {
             notes.add("mirror " + mirror + " has no topics yet");
         }
-        if (!writes.isEmpty() || !sets.unfinished().containsAll(sets.rewound())) {
+        // A stop moves no client, so the history must show a failover that follows it.
+        boolean activates = verb == DesiredStateVerb.FAILOVER
+                && goals.stream().map(Goal::topic).anyMatch(MirroredTopics.plainlyStopped(view, mirror)::contains);
+        if (activates) {
+            steps.add("make this cluster the active one");
+        }
+        if (activates || !writes.isEmpty() || !sets.unfinished().containsAll(sets.rewound())) {
             writes.add(
                     0,
                     stamp.operation(

@@ -52,6 +52,7 @@ public record ChangeReport(
     /** Key among the details: the summary of {@link #recoveryPoint}. */
     private static final String RECOVERY_POINT = "recovery point";
 
+    /** Marks the layout of a preparation; no note has this text. */
     private static final String PREPARED = "prepared";
 
     /** A guarantee that a move did not keep. It makes the result partial even if every partition is done. */
@@ -221,9 +222,7 @@ public record ChangeReport(
 
     /** Returns a preview as the result of {@code --prepare}, which can have written, and whose operator may plan no move. */
     public ChangeReport asPreparation() {
-        return with(List.of(), Map.of(PREPARED, "the state topics of the source"))
-                .folding(List.of(PREPARED), "")
-                .withNext("");
+        return folding(List.of(PREPARED), "").withNext("");
     }
 
     /** Returns a copy with a clause that states the loss in the text. */
@@ -276,7 +275,7 @@ public record ChangeReport(
         if (shortfalls.containsKey(Shortfall.NOT_CONSISTENT)) {
             return text + "the result is not transactionally consistent";
         }
-        if (details.containsKey(PREPARED)) {
+        if (layout.folded().containsKey(PREPARED)) {
             return text + "the way back is prepared; no topic was moved";
         }
         return switch (phase) {

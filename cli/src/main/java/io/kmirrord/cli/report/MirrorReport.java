@@ -7,7 +7,6 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.kmirrord.cli.facts.Directions;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.facts.Observation;
-import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.Assessment;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Health;
@@ -28,7 +27,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -85,7 +83,6 @@ public record MirrorReport(
         @JsonIgnore Evidence evidence,
         @JsonIgnore Assessment assessment,
         @JsonIgnore boolean partial) {
-    private static final long CAUGHT_UP_MS = 15_000;
 
     /**
      * Builds the report from an observation.
@@ -134,17 +131,6 @@ public record MirrorReport(
     /** Returns a copy with the stages of its topics, and what remains to be done after them. */
     public MirrorReport withStages(Directions directions, FollowUps open) {
         return copy(topics, notSynced, notSyncedCounts, new StageText(this, directions).stages(), open, evidence);
-    }
-
-    /** Returns the topics of which every partition replicates, and has had all of the source's records within the last 15 s. */
-    public Set<String> caughtUp() {
-        Predicate<PartitionReport> level = one ->
-                one.state().equals(StateName.MIRRORING.name()) && one.lagMs() != null && one.lagMs() < CAUGHT_UP_MS;
-        return topics.stream()
-                .filter(topic -> !topic.partitions().isEmpty()
-                        && topic.partitions().stream().allMatch(level))
-                .map(TopicReport::topic)
-                .collect(Collectors.toSet());
     }
 
     FindingReport.About about() {

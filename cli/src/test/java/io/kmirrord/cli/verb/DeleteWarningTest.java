@@ -30,6 +30,15 @@ final class DeleteWarningTest {
     }
 
     @Test
+    void aStopRetiresAStandbyUnlessAFailoverFollows() {
+        VerbFixture.obey(cluster, StateName.STOPPED);
+        run("stop west --yes");
+        assertThat(run("delete west --dry-run")).doesNotContain(WARNING);
+        run("failover west --yes");
+        assertThat(run("delete west --dry-run")).contains(WARNING);
+    }
+
+    @Test
     void aDrillDoesNotMakeTheClusterActive() {
         VerbFixture.obey(cluster, StateName.STOPPED);
         run("failover west --drill --yes");

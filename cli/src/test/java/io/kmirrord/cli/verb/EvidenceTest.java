@@ -340,6 +340,14 @@ final class EvidenceTest {
     }
 
     @Test
+    void theLossIsAsOldAsTheSourcesLastConfirmationAndNotAsTheReport() {
+        usersReport(70, 70, NOW_MS - 1_000, new Confirmation(1, NOW_MS - 7_000, true));
+        assertThat(out("plan failover west --topics users")).contains("known to be missing", "2026-12-01T11:59:53Z");
+        usersReport(75, 70, NOW_MS - 1_000, new Confirmation(1, NOW_MS - 7_000, true));
+        assertThat(out("plan failover west --topics users")).contains("at least 5 records", "2026-12-01T11:59:53Z");
+    }
+
+    @Test
     void aFailoverNeverQueriesTheSourceAndNeverClaimsZeroLoss() {
         Surveys.coordinate(cluster);
         VerbFixture.obey(cluster, StateName.STOPPED);

@@ -30,6 +30,7 @@ import io.kmirrord.daemon.coordinator.watch.MinInSyncRaise;
 import io.kmirrord.daemon.coordinator.watch.MissingUsers;
 import io.kmirrord.daemon.coordinator.watch.OrphanedLimits;
 import io.kmirrord.daemon.coordinator.watch.PeriodicCheck;
+import io.kmirrord.daemon.coordinator.watch.RaisedConfigs;
 import io.kmirrord.daemon.coordinator.watch.RepairedTopics;
 import io.kmirrord.daemon.coordinator.watch.SourceTombstones;
 import io.kmirrord.daemon.coordinator.watch.SourceWrites;
@@ -169,6 +170,7 @@ final class MirrorLease implements AutoCloseable {
         drift.after(FIRST, regular("compaction holds of drills", new DrillHolds(calls)::run));
         topics.after(FIRST, regular("check of tombstone retention", new SourceTombstones(calls)::run));
         drift.after(FIRST, request("check of failback deadlines", new FailbackDeadlines(calls)::run));
+        drift.after(FIRST, regular("raised compaction configs", new RaisedConfigs(calls)::run));
         for (PeriodicCheck<?> check : List.of(
                 beginnings,
                 new PeriodicCheck<>(calls, FewerReplicas.SUBJECT, new FewerReplicas(calls)),

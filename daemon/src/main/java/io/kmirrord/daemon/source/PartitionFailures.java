@@ -77,6 +77,9 @@ public final class PartitionFailures {
 
     /** Maps the failure of a source client. */
     public static Failure ofSource(WireException problem) {
+        if (WireException.lacksIssuer(problem)) {
+            return new Failure(FailureCode.SOURCE_UNAUTHENTICATED, String.valueOf(problem.getMessage()));
+        }
         boolean own = problem.error() == Errors.NONE && problem.category() == ErrorCategory.FATAL;
         return new Failure(
                 // A closed client or a defect, not a response of the source.

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.writable;
 import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.statemachine.stage.MirroredTopics;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateTopic;
@@ -22,13 +23,14 @@ import java.util.function.Supplier;
  */
 public record Activities(
         StateTopic topic, BridgeClient bridge, Supplier<CompletableFuture<Set<UUID>>> topicIds, LongSupplier nowMs) {
-    private record Topics(List<DesiredTopic> all, Set<String> drilled) {
+    private record Topics(List<DesiredTopic> all, Set<String> drilled, Set<String> retired) {
         Topics among(Set<UUID> ids) {
             return new Topics(
                     all.stream()
                             .filter(one -> one.topicId() != null && ids.contains(one.topicId()))
                             .toList(),
-                    drilled);
+                    drilled,
+                    retired);
         }
     }
 
@@ -40,9 +42,11 @@ public record Activities(
                     new IllegalStateException("state topic not healthy: " + health.text()));
         }
         return topic.read(view -> selector.in(view)
-                        .map(mirror ->
-                                new Topics(List.copyOf(view.topics(mirror).values()), view.drilled(mirror)))
-                        .orElseGet(() -> new Topics(List.of(), Set.of())))
+                        .map(mirror -> new Topics(
+                                List.copyOf(view.topics(mirror).values()),
+                                view.drilled(mirror),
+                                MirroredTopics.plainlyStopped(view, mirror)))
+                        .orElseGet(() -> new Topics(List.of(), Set.of(), Set.of())))
                 .thenCompose(this::judgeExisting);
     }
 
@@ -60,6 +64,11 @@ public record Activities(
                 .thenCombine(
                         bridge.send(new Request.DescribeHolds(List.of()), Response.Holds.class),
                         (node, held) -> Activity.of(
-                                topics.all(), topics.drilled(), node.fences(), held.holds(), nowMs.getAsLong()));
+                                topics.all(),
+                                topics.drilled(),
+                                topics.retired(),
+                                node.fences(),
+                                held.holds(),
+                                nowMs.getAsLong()));
     }
 }

@@ -40,16 +40,21 @@ public record Activity(Role role, OptionalLong sinceMs) {
         CLOSED,
         /** All topics are mirrored, or open only for a drill. */
         STANDBY,
-        /** Only some topics are stopped. */
+        /** Only some topics are stopped, or all were stopped without a move. */
         MIXED,
         /** No topic exists. */
         NONE
     }
 
-    /** Derives the activity of a mirror's topics from the fences and holds in force, both keyed by topic id. Pure. */
+    /**
+     * Derives the activity of a mirror's topics from the fences and holds in force, both keyed by topic id. Pure.
+     *
+     * @param retired the topics that were stopped without a move
+     */
     static Activity of(
             Collection<DesiredTopic> topics,
             Set<String> drilled,
+            Set<String> retired,
             Map<UUID, Fence> fences,
             Map<UUID, Hold> holds,
             long nowMs) {
@@ -63,12 +68,15 @@ public record Activity(Role role, OptionalLong sinceMs) {
                 roles.add(Role.STANDBY);
             } else if (fence != null) {
                 roles.add(ofStopped(topic, fence, holds.get(id)));
-                sinceMs = Math.max(sinceMs, topic.atMs());
+                sinceMs = Math.max(sinceMs, retired.contains(topic.topic()) ? 0 : topic.atMs());
                 partlyOpen |=
                         fence.phase() == Phase.STOPPED || fence.exceptions().containsValue(Phase.STOPPED);
             }
         }
         Role role = ofAll(Set.copyOf(roles));
+        if (sinceMs == 0 && (role == Role.ACTIVE || role == Role.OPENING)) {
+            return new Activity(Role.MIXED, OptionalLong.empty());
+        }
         if (role == Role.ACTIVE || (role == Role.OPENING && partlyOpen && nowMs - sinceMs > OPENING_MS)) {
             return new Activity(role, OptionalLong.of(sinceMs));
         }

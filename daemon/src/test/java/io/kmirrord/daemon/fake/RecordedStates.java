@@ -32,13 +32,19 @@ public final class RecordedStates {
             long generation,
             StateName state,
             @Nullable Position position) {
-        return of(mirror, topic, topicId, partition, generation, state, position, null);
+        return of(mirror, topic, topicId, partition, generation, state, position, null, 0);
+    }
+
+    /** Returns the record of a partition that replicates, and was last caught up at a time. */
+    public static StateRecord caughtUp(
+            String mirror, String topic, UUID topicId, int partition, long generation, long contactMs) {
+        return of(mirror, topic, topicId, partition, generation, StateName.MIRRORING, null, null, contactMs);
     }
 
     /** Returns the record of a FAILED state. */
     public static StateRecord failed(
             String mirror, String topic, UUID topicId, int partition, long generation, Failure failure) {
-        return of(mirror, topic, topicId, partition, generation, StateName.FAILED, null, failure);
+        return of(mirror, topic, topicId, partition, generation, StateName.FAILED, null, failure, 0);
     }
 
     private static StateRecord of(
@@ -49,7 +55,8 @@ public final class RecordedStates {
             long generation,
             StateName state,
             @Nullable Position position,
-            @Nullable Failure failure) {
+            @Nullable Failure failure,
+            long contactMs) {
         return new StateRecord(
                 new RecordKey.MirrorPartitionState(mirror, topicId, partition, generation, LEADER_EPOCH),
                 new RecordValue.MirrorPartitionState(
@@ -59,7 +66,7 @@ public final class RecordedStates {
                                 state,
                                 "",
                                 state,
-                                Memory.beginning(null),
+                                Memory.beginning(null).withContactMs(contactMs),
                                 -1,
                                 position,
                                 -1,

@@ -22,6 +22,7 @@ final class LeaderProbesTest {
     void aSourceThatRejectsTheMirrorIsNotClosed() {
         assertThat(List.of(
                         new WireException(Errors.SASL_AUTHENTICATION_FAILED, "wrong password"),
+                        WireException.withoutIssuer("the token endpoint is down", null),
                         new WireException(ErrorCategory.UNAUTHENTICATED, "the certificate has expired", null),
                         new WireException(Errors.INCONSISTENT_CLUSTER_ID, "the address leads to another cluster")))
                 .map(LeaderProbesTest::after)

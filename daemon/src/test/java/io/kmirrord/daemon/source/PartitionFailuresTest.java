@@ -54,6 +54,13 @@ final class PartitionFailuresTest {
     }
 
     @Test
+    void aTokenEndpointThatIsDownIsNoUnreachableSource() {
+        WireException down =
+                WireException.withoutIssuer("HTTP status 503", null).withMessage("no broker responded");
+        assertThat(PartitionFailures.of(down).code()).isEqualTo(FailureCode.SOURCE_UNAUTHENTICATED);
+    }
+
+    @Test
     void aTlsRejectionIsAnAuthenticationFailure() {
         WireException refused = new WireException(ErrorCategory.UNAUTHENTICATED, "unknown authority", null);
         assertThat(PartitionFailures.of(refused))

@@ -28,6 +28,7 @@ final class ActivityTest {
 
     private final List<DesiredTopic> topics = new ArrayList<>();
     private final Set<String> drilled = new HashSet<>();
+    private final Set<String> retired = new HashSet<>();
     private final Map<UUID, Fence> fences = new HashMap<>();
     private final Map<UUID, Hold> holds = new HashMap<>();
 
@@ -44,7 +45,7 @@ final class ActivityTest {
     }
 
     private void expect(long nowMs, Role role, OptionalLong sinceMs) {
-        assertThat(Activity.of(topics, drilled, fences, holds, nowMs)).isEqualTo(new Activity(role, sinceMs));
+        assertThat(Activity.of(topics, drilled, retired, fences, holds, nowMs)).isEqualTo(new Activity(role, sinceMs));
     }
 
     @Test
@@ -53,6 +54,15 @@ final class ActivityTest {
         expect(LATE_MS, Role.NONE, OptionalLong.empty());
         topic("a", Desired.STOPPED, Phase.STOPPED);
         expect(STOPPED_MS, Role.ACTIVE, OptionalLong.of(STOPPED_MS));
+    }
+
+    @Test
+    void aStopMovesNoClientButDoesNotHoldBackAFailoverOfTheOtherTopics() {
+        topic("a", Desired.STOPPED, Phase.STOPPED);
+        retired.add("a");
+        expect(LATE_MS, Role.MIXED, OptionalLong.empty());
+        topic("b", Desired.STOPPED, Phase.STOPPED);
+        expect(LATE_MS, Role.ACTIVE, OptionalLong.of(STOPPED_MS));
     }
 
     @Test

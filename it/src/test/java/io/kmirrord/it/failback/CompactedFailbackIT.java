@@ -198,7 +198,7 @@ final class CompactedFailbackIT {
 
     private void requireIncremental(TopicPartition log) throws Exception {
         assertThat(sites.run(ExitCode.OK, "east plan failback " + log.topic()))
-                .contains("restore the compaction configs");
+                .doesNotContain("restore the compaction configs");
         String reverse = failBack(log.topic(), "");
         awaitTables(sites.east(), log, "a", "filler");
         assertThat(sites.run(ExitCode.OK, "west salvage list " + reverse)).doesNotContain(log.toString());

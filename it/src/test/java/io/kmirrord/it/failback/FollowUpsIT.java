@@ -18,8 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -32,12 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** An operator neither replays the first failback's salvages nor restores the configs of its deadline. The tests build on each other. */
+/** An operator does not replay the first failback's salvages, and extends its deadline. The tests build on each other. */
 @Tag("failback")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class FollowUpsIT {
-    private static final String RESTORE = " --alter --topic t-table --add-config max.compaction.lag.ms=3600000"
-            + " --delete-config delete.retention.ms,min.cleanable.dirty.ratio`";
     private static final String REPLAY = "west salvage replay east --peer east";
     private static final List<String> DESCRIBES = List.of("east describe west", "west describe east");
 
@@ -85,7 +82,7 @@ final class FollowUpsIT {
                                 "1",
                                 "max.compaction.lag.ms",
                                 Long.toString(Long.MAX_VALUE)));
-        assertThat(text("east describe west")).as("no standby yet").doesNotContain("to restore");
+
         sites.run(ExitCode.OK, "east failback west --yes --active east --confirm-loss 6");
     }
 
@@ -93,8 +90,18 @@ final class FollowUpsIT {
         return sites.output(line).replaceAll("\\s+", " ");
     }
 
-    private static String restore(Site site) {
-        return "`kafka-configs.sh --bootstrap-server " + site.cluster().bootstrapServers() + RESTORE;
+    private static void awaitRestored(Site active) {
+        ConfigResource table = new ConfigResource(ConfigResource.Type.TOPIC, "t-table");
+        eventually(() -> assertThat(active.offsets()
+                        .admin()
+                        .describeConfigs(List.of(table))
+                        .all()
+                        .get()
+                        .values())
+                .flatExtracting(Config::entries)
+                .extracting(entry -> entry.name() + "=" + entry.value())
+                .contains("max.compaction.lag.ms=3600000", "delete.retention.ms=86400000")
+                .doesNotContain("min.cleanable.dirty.ratio=1"));
     }
 
     private static List<String> keys(String topic) {
@@ -105,13 +112,10 @@ final class FollowUpsIT {
 
     @Test
     @Order(1)
-    void bothClustersShowTheSalvagesAndTheRaisedConfigs() {
+    void bothClustersShowTheSalvages() {
         for (String describe : DESCRIBES) {
             eventually(() -> assertThat(text(describe))
-                    .contains(
-                            "up to 6 records in 3 salvages",
-                            "`mirrorctl --cluster " + REPLAY + "`",
-                            restore(sites.east())));
+                    .contains("up to 6 records in 3 salvages", "`mirrorctl --cluster " + REPLAY + "`"));
         }
         assertThat(sites.run(ExitCode.OK, "west salvage prune east --older-than 1ms"))
                 .contains("skipped t-orders-0/");
@@ -120,14 +124,9 @@ final class FollowUpsIT {
 
     @Test
     @Order(2)
-    void theSwitchBackNamesTheConfigsThatItTakesIntoProduction() {
-        assertThat(text("west plan switchover east")).contains(restore(sites.east()));
-        assertThat(sites.run(ExitCode.OK, "west switchover east --yes"))
-                .containsIgnoringWhitespaces(restore(sites.west()));
-        for (String describe : DESCRIBES) {
-            eventually(() ->
-                    assertThat(text(describe)).contains("compaction of t-table is paused", restore(sites.west())));
-        }
+    void theSwitchBackTakesNoRaisedConfigIntoProduction() {
+        sites.run(ExitCode.OK, "west switchover east --yes");
+        awaitRestored(sites.west());
     }
 
     @Test
@@ -179,21 +178,8 @@ final class FollowUpsIT {
 
     @Test
     @Order(5)
-    void theConfigsOfTheFirstFailoverAreShownUntilTheyAreRestored() throws Exception {
-        eventually(() -> assertThat(text("west describe east")).contains(restore(sites.east())));
-        List<AlterConfigOp> changes = List.of(
-                new AlterConfigOp(new ConfigEntry("max.compaction.lag.ms", "3600000"), AlterConfigOp.OpType.SET),
-                new AlterConfigOp(new ConfigEntry("delete.retention.ms", ""), AlterConfigOp.OpType.DELETE),
-                new AlterConfigOp(new ConfigEntry("min.cleanable.dirty.ratio", ""), AlterConfigOp.OpType.DELETE));
-        sites.east()
-                .offsets()
-                .admin()
-                .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "t-table"), changes))
-                .all()
-                .get();
-        for (String describe : DESCRIBES) {
-            eventually(() -> assertThat(text(describe)).contains("failed back").doesNotContain("kafka-configs.sh"));
-        }
+    void theConfigsOfTheFirstFailoverAreRestoredAfterTheSecondToo() {
+        awaitRestored(sites.east());
         sites.run(ExitCode.OK, "west sync east");
         System.out.println(sites.output("west describe east --all"));
         sites.run(ExitCode.OK, "west plan switchover east");

@@ -81,6 +81,10 @@ final class FormerSourceIT {
         run(ExitCode.OK, "east start west");
         TOPICS.forEach(topic -> UnevenSites.awaitEnd(east, new TopicPartition(topic, 0), 10));
 
+        // West's daemons have created their state topic, without which the plan cannot check them.
+        eventually(
+                () -> assertThat(run(ExitCode.OK, "east plan switchover west")).doesNotContain("were not checked"));
+
         assertThat(run(ExitCode.REFUSED, "east failover west --yes")).contains("KM2080");
         assertThat(run(ExitCode.REFUSED, "east stop west --topics stopped")).contains("KM2025");
         run(ExitCode.OK, "east stop west --topics stopped --yes");

@@ -17,7 +17,8 @@ final class InventoryTest {
     private static final Path PREVIOUS = Path.of("src/test/resources/releases/a52cd787/inventory.txt");
 
     /** What the upgrade notes withdraw. */
-    private static final Pattern WITHDRAWN = Pattern.compile("failover --confirm( |$)|\\.wished |KM2060");
+    private static final Pattern WITHDRAWN =
+            Pattern.compile("failover --confirm( |$)|\\.wished |KM2060|\\.changedConfigs\\[");
 
     private static final Set<String> CURRENT = new TreeSet<>();
 

@@ -102,7 +102,8 @@ class TokensIT {
         try {
             WireException away = refusal(clients.profile("away", credentials(Listener.SASL_TLS, "secret", SECRET)));
             assertThat(away.category()).isEqualTo(ErrorCategory.RETRY);
-            assertThat(away).hasMessageContaining("503");
+            assertThat(away).hasMessageContaining("503").matches(WireException::lacksIssuer);
+            assertThat(WireException.lacksIssuer(refused)).isFalse();
         } finally {
             server.status(200);
         }

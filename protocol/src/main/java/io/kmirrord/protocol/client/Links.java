@@ -186,7 +186,13 @@ final class Links implements AutoCloseable {
                 return failure.withMessage(text);
             }
         }
-        return new NoBrokerException(text, failures.isEmpty() ? null : failures.getLast());
+        // One broker that has responded shows that the source is not lost.
+        return new NoBrokerException(
+                text,
+                failures.stream()
+                        .filter(WireException::lacksIssuer)
+                        .findFirst()
+                        .orElse(failures.isEmpty() ? null : failures.getLast()));
     }
 
     @Override

@@ -172,7 +172,7 @@ final class SaslExchange {
         }
         String message = "authentication" + who() + " to " + peer + " failed: " + reason(error);
         return isNetwork(error)
-                ? new WireException(ErrorCategory.RETRY, message, error)
+                ? WireException.withoutIssuer(message, error)
                 : WireException.found(Errors.SASL_AUTHENTICATION_FAILED, message, error);
     }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.protocol.security;
 
-import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.Peer;
 import io.kmirrord.protocol.WireException;
 import io.netty.util.NetUtil;
@@ -107,7 +106,7 @@ final class SaslLogin {
             made.close();
             handler.close();
             if (handler instanceof TokenLogin tokens && tokens.outage().isPresent()) {
-                throw new WireException(ErrorCategory.RETRY, String.valueOf(e.getMessage()), e);
+                throw WireException.withoutIssuer(String.valueOf(e.getMessage()), e);
             }
             throw e;
         }
@@ -130,7 +129,7 @@ final class SaslLogin {
                 .orElse(-1);
         if (expiredForMs >= 0 && loginHandler instanceof TokenLogin tokens) {
             tokens.delay(expiredForMs).ifPresent(why -> {
-                throw new WireException(ErrorCategory.RETRY, "the token has expired: " + why, null);
+                throw WireException.withoutIssuer("the token has expired: " + why, null);
             });
         }
     }

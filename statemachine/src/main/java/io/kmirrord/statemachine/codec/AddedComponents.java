@@ -86,6 +86,8 @@ final class AddedComponents {
             new Added(Memory.class, "mayStartOver", false),
             new Added(Position.class, "lastBatch", ""),
             new Added(TombstoneHistory.AfterStop.class, "configs", CleanerConfigs.NONE),
+            new Added(CleanerConfigs.class, "settledMs", 0L),
+            new Added(CleanerConfigs.class, "restored", false),
             new Added(RecordValue.Salvage.class, "origin", SalvageOrigin.NONE),
             // Not stored if null.
             new Added(DrillEnd.class, "rewind", null),

@@ -23,7 +23,7 @@ public enum FailureCode {
     SOURCE_UNAUTHENTICATED(
             true,
             "TLS or SASL authentication with the source failed",
-            "correct the credentials or the certificate named in the message, in the source profile on"
+            "restore the token endpoint or KDC, or correct the credentials or the certificate named in the message, in the source profile on"
                     + " each host or on the source; the daemons retry automatically, at long intervals to avoid an"
                     + " account lockout"),
     SOURCE_UNREACHABLE(

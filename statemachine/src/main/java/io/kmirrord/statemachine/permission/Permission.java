@@ -223,9 +223,18 @@ public enum Permission {
         return Grant.least(Stream.of(values())
                 .filter(permission -> Stream.of(roles)
                         .anyMatch(role -> !permission.uses(role, scope).isEmpty()))
-                .flatMap(permission -> scope.resources(permission.target).stream()
-                        .map(resource -> Grant.of(permission.operation, resource)))
+                .flatMap(permission ->
+                        permission.resources(scope, roles).map(resource -> Grant.of(permission.operation, resource)))
                 .toList());
+    }
+
+    /** A recovered topic is mirrored with its topic. That is optional, so no check asks for these grants. */
+    private Stream<Resource> resources(Scope scope, Role... roles) {
+        boolean follows = target == Target.TOPICS
+                && Stream.of(roles)
+                        .anyMatch(role -> role != RECOVERY && !uses(role, scope).isEmpty());
+        return (follows ? Stream.of(target, Target.RECOVERED_TOPICS) : Stream.of(target))
+                .flatMap(one -> scope.resources(one).stream());
     }
 
     /** Returns all that a role always needs on a mirrored topic, so that one denial does not follow another. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.permission;
 
+import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.TopicNames;
 import java.util.Collection;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 public record Scope(
         String stateTopic, String progressTopic, List<String> topics, List<String> groups, Set<Feature> features) {
     /** Follows a topic's name in the name of its recovered topic. */
-    public static final String RECOVERED = ".recovered";
+    public static final String RECOVERED = Names.RECOVERED;
 
     /** Precedes a mirror's name in the name of its journal topic. */
     public static final String JOURNAL = "__mirror_journal.";

@@ -2,10 +2,14 @@
 package io.kmirrord.statemachine.settings;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Validation rules for names. Pure. */
 public final class Names {
+    /** Follows a topic's name in the name of its recovered topic. */
+    public static final String RECOVERED = ".recovered";
+
     private static final Pattern MIRROR = Pattern.compile("[a-zA-Z0-9._-]{1,100}");
     private static final Pattern PROFILE = Pattern.compile("[a-zA-Z0-9._-]{1,64}");
     private static final Pattern TOPIC = Pattern.compile("[a-zA-Z0-9._-]{1,249}");
@@ -71,6 +75,13 @@ public final class Names {
      */
     public static boolean isPrincipal(String name) {
         return PRINCIPAL.matcher(name).matches();
+    }
+
+    /** Returns the topic whose replayed records a topic is named for; empty for any other name. */
+    public static Optional<String> ofRecovered(String topic) {
+        return Optional.of(topic)
+                .filter(name -> name.endsWith(RECOVERED) && isTopic(name))
+                .map(name -> name.substring(0, name.length() - RECOVERED.length()));
     }
 
     /** Returns whether a topic may be internal to Kafka, kmirrord or a plugin, and so is never mirrored. */

@@ -6,6 +6,7 @@ import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Touch;
 import io.kmirrord.statemachine.decision.Failure;
+import io.kmirrord.statemachine.view.CleanerConfigs;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.Map;
  * @param definition of the topic's mirror
  * @param sinceMs wall clock of the command that ended replication, or of the start if it has not ended
  * @param tracksStandby of that command; see {@link RecordValue.Operation}
+ * @param cleaner at the topic's last stop on that cluster
  * @param states by partition, of those that have reached the current generation
  */
 public record MirroredTopic(
@@ -24,6 +26,7 @@ public record MirroredTopic(
         Ending ending,
         long sinceMs,
         boolean tracksStandby,
+        CleanerConfigs cleaner,
         Map<Integer, Recorded> states) {
 
     public MirroredTopic {

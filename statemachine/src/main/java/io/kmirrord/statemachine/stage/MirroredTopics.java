@@ -5,6 +5,7 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.stage.MirroredTopic.Ending;
+import io.kmirrord.statemachine.view.CleanerConfigs;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecordValue.Operation;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** Reads from a cluster's state and history how the replication of each topic has ended. Pure; to be called on the view's thread. */
 public final class MirroredTopics {
@@ -69,6 +71,27 @@ public final class MirroredTopics {
                 .toList();
     }
 
+    /** Returns the topics of a mirror that only {@code stop} has ended, which does not make this cluster the active one. */
+    public static Set<String> plainlyStopped(StateView view, String mirror) {
+        return view
+                .mirror(mirror)
+                .filter(_ -> view.operations(mirror).values().stream().anyMatch(MirroredTopics::isPlainStop))
+                .map(definition -> new MirroredTopics(view, mirror, definition))
+                .stream()
+                .flatMap(reader -> view.topics(mirror).values().stream()
+                        .filter(topic -> topic.state() == Desired.STOPPED
+                                && reader.stop(topic)
+                                        .filter(MirroredTopics::isPlainStop)
+                                        .isPresent()
+                                && reader.failovers.stream().noneMatch(failover -> failover.includes(topic))))
+                .map(DesiredTopic::topic)
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isPlainStop(Operation operation) {
+        return ending(operation).equals(Optional.of(Ending.STOP));
+    }
+
     /** Returns the topics that the view's cluster replicates from another cluster, or once did. */
     public static List<MirroredTopic> from(StateView view, String sourceClusterId) {
         return view.mirrors().stream()
@@ -88,10 +111,24 @@ public final class MirroredTopics {
 
     private MirroredTopic read(DesiredTopic topic) {
         if (topic.state() != Desired.STOPPED) {
-            return new MirroredTopic(definition, topic, Ending.NONE, topic.generation(), false, states(topic));
+            return new MirroredTopic(
+                    definition,
+                    topic,
+                    Ending.NONE,
+                    topic.generation(),
+                    false,
+                    CleanerConfigs.of(view, topic),
+                    states(topic));
         }
         if (view.isDrilled(topic)) {
-            return new MirroredTopic(definition, topic, Ending.DRILL, topic.atMs(), false, states(topic));
+            return new MirroredTopic(
+                    definition,
+                    topic,
+                    Ending.DRILL,
+                    topic.atMs(),
+                    false,
+                    CleanerConfigs.of(view, topic),
+                    states(topic));
         }
         Optional<Operation> stop = stop(topic);
         return new MirroredTopic(
@@ -100,6 +137,7 @@ public final class MirroredTopics {
                 stop.flatMap(MirroredTopics::ending).orElse(Ending.STOP),
                 Math.max(topic.atMs(), stop.map(Operation::atMs).orElse(0L)),
                 stop.filter(Operation::tracksStandby).isPresent(),
+                CleanerConfigs.of(view, topic),
                 states(topic));
     }
 

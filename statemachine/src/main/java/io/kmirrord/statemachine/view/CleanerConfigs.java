@@ -5,7 +5,6 @@ import io.kmirrord.statemachine.Desired;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 
 /**
  * The configs that an operator raises to extend the deadline of a failback, as a topic set them at a stop. The reverse mirror syncs the
@@ -13,21 +12,33 @@ import java.util.function.Predicate;
  *
  * @param own without the keys that the topic inherited from its brokers
  * @param atMs wall clock of the stop; 0 if nothing is recorded
+ * @param settledMs wall clock at which the standby had caught up after the last stop, from when on the configs are the operator's; 0 before
+ * @param restored whether a config was restored then, which the standby follows only after {@code source.shrink.delay.ms}
  */
-public record CleanerConfigs(Map<String, String> own, long atMs) {
+public record CleanerConfigs(Map<String, String> own, long atMs, long settledMs, boolean restored) {
     public static final CleanerConfigs NONE = new CleanerConfigs(Map.of(), 0);
+
+    /** The advised raise of {@code delete.retention.ms}: a week. */
+    public static final long EXTENSION_MS = 7 * 86_400_000L;
+
+    private static final String LAG = "max.compaction.lag.ms";
 
     private static final String RATIO = "min.cleanable.dirty.ratio";
 
     /** Kafka's defaults. */
-    private static final Map<String, Double> DEFAULTS = Map.of(
-            RATIO, 0.5, "max.compaction.lag.ms", (double) Long.MAX_VALUE, TombstoneHistory.RETENTION, 86_400_000.0);
+    private static final Map<String, Double> DEFAULTS =
+            Map.of(RATIO, 0.5, LAG, (double) Long.MAX_VALUE, TombstoneHistory.RETENTION, 86_400_000.0);
 
     /** A value that is still raised after this time counts as intended, unless compaction is paused. */
-    private static final long REPORTED_MS = 30 * 86_400_000L;
+    private static final long TEMPORARY_MS = 30 * 86_400_000L;
 
     public CleanerConfigs {
         own = Map.copyOf(own);
+    }
+
+    /** Creates the configs of a stop whose standby has not caught up yet. */
+    public CleanerConfigs(Map<String, String> own, long atMs) {
+        this(own, atMs, 0, false);
     }
 
     /**
@@ -58,19 +69,24 @@ public record CleanerConfigs(Map<String, String> own, long atMs) {
     }
 
     /**
-     * Returns the keys whose values have changed, in order. A lower value is left out if it can be the restored one: after a move back, a
-     * stop has recorded the raised values, and would advise undoing the restore.
+     * Returns the keys to restore: those that were raised since the stop, and still have the values that were advised.
      *
      * @param now the configs that the topic sets
-     * @param other those at the other cluster's stop
+     * @param inherited the values that apply if it sets none
      */
-    public List<String> changed(Map<String, String> now, CleanerConfigs other, long nowMs) {
-        List<String> raised = raised(now, nowMs);
-        boolean recent = atMs > 0 && nowMs - atMs <= REPORTED_MS && !pauses(own);
-        Predicate<String> lowered = key ->
-                value(now, key) < value(own, key) && (other.atMs == 0 || value(now, key) != value(other.own, key));
-        return DEFAULTS.keySet().stream()
-                .filter(key -> raised.contains(key) || (recent && lowered.test(key)))
+    public List<String> advised(Map<String, String> now, Map<String, String> inherited, long nowMs) {
+        double before =
+                value(own.containsKey(TombstoneHistory.RETENTION) ? own : inherited, TombstoneHistory.RETENTION);
+        Map<String, Double> advice =
+                Map.of(RATIO, 1.0, LAG, (double) Long.MAX_VALUE, TombstoneHistory.RETENTION, before + EXTENSION_MS);
+        if (raised(now, nowMs).isEmpty()) {
+            return List.of();
+        }
+        return advice.entrySet().stream()
+                .filter(one -> now.containsKey(one.getKey()) && value(now, one.getKey()) == one.getValue())
+                .map(Map.Entry::getKey)
+                .filter(key -> !own.containsKey(key) || value(own, key) != value(now, key))
+                .filter(key -> !key.equals(LAG) || pauses(now))
                 .sorted()
                 .toList();
     }
@@ -81,7 +97,7 @@ public record CleanerConfigs(Map<String, String> own, long atMs) {
      * @param now the configs that the topic sets
      */
     public List<String> raised(Map<String, String> now, long nowMs) {
-        if (atMs == 0 || (nowMs - atMs > REPORTED_MS && !pauses(now))) {
+        if (atMs == 0 || (settledMs > 0 && !restored) || (nowMs - atMs > TEMPORARY_MS && !pauses(now))) {
             return List.of();
         }
         return DEFAULTS.keySet().stream()
@@ -91,7 +107,7 @@ public record CleanerConfigs(Map<String, String> own, long atMs) {
     }
 
     /** Returns whether the cleaner never selects the log for its dirty ratio. */
-    public static boolean pauses(Map<String, String> configs) {
+    private static boolean pauses(Map<String, String> configs) {
         return value(configs, RATIO) >= 1;
     }
 

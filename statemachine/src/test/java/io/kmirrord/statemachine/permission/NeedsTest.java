@@ -53,7 +53,12 @@ final class NeedsTest {
         for (Grant removed : all) {
             List<Grant> rest = new ArrayList<>(all);
             rest.remove(removed);
-            assertThat(missing(needs, rest)).extracting(MissingGrant::grant).containsExactly(removed);
+            // Mirroring a recovered topic is optional.
+            boolean optional =
+                    role != Role.RECOVERY && removed.resource().name().endsWith(Scope.RECOVERED);
+            assertThat(missing(needs, rest))
+                    .extracting(MissingGrant::grant)
+                    .isEqualTo(optional ? List.of() : List.of(removed));
         }
     }
 

@@ -29,6 +29,7 @@ final class PermissionTest {
                         "WRITE on the transactional ids with the prefix kmirrord-__mirror_state-",
                         "READ, ALTER and ALTER_CONFIGS on topic orders",
                         "READ, ALTER and ALTER_CONFIGS on the topics with the prefix billing-",
+                        "READ, ALTER and ALTER_CONFIGS on topic orders.recovered",
                         "READ, DELETE and ALTER_CONFIGS on all groups",
                         "CREATE, READ, WRITE and DELETE on the topics with the prefix __mirror_journal.",
                         "ALTER and DESCRIBE_CONFIGS on the cluster");

@@ -30,6 +30,21 @@ final class CleanerConfigsTest {
         assertThat(AT_STOP.raised(Map.of(RATIO, "1.0"), 365 * DAY_MS)).containsExactly(LAG, RATIO);
     }
 
+    @Test
+    void onlyValuesThatStillEqualTheAdviceAreRestored() {
+        String retention = TombstoneHistory.RETENTION;
+        Map<String, String> inherited = Map.of(retention, "1000");
+        Map<String, String> advised = Map.of(RATIO, "1", LAG, Long.toString(Long.MAX_VALUE), retention, "604801000");
+        assertThat(AT_STOP.advised(advised, inherited, 20)).containsExactly(retention, LAG, RATIO);
+        assertThat(AT_STOP.advised(Map.of(RATIO, "0.9", retention, "999999999"), inherited, 20))
+                .isEmpty();
+        assertThat(new CleanerConfigs(advised, 10).advised(advised, inherited, 20))
+                .isEmpty();
+        assertThat(new CleanerConfigs(Map.of(), 10, 15, false).advised(advised, inherited, 20))
+                .as("changed after the standby had caught up")
+                .isEmpty();
+    }
+
     private CleanerConfigs stop(long generation, String ratio, boolean drill) {
         view.apply(new StateRecord(
                 new RecordKey.Mirror("m", 1, "op"),

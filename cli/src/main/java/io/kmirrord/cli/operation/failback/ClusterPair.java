@@ -3,7 +3,6 @@ package io.kmirrord.cli.operation.failback;
 
 import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.bridge.truncation.TruncationForecast;
-import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.failback.Direction;
 import io.kmirrord.cli.failback.Divergence;
@@ -14,7 +13,6 @@ import io.kmirrord.cli.failback.ReverseMirror;
 import io.kmirrord.cli.failback.Side;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.operation.ChangedConfigs;
 import io.kmirrord.cli.operation.Endpoint;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.MoveCheck;
@@ -191,7 +189,6 @@ public final class ClusterPair implements AutoCloseable {
                 older(direction),
                 uploaded,
                 forecast,
-                tombstones,
                 fromScratch,
                 liveGroups);
     }
@@ -256,24 +253,6 @@ public final class ClusterPair implements AutoCloseable {
                         .change(active -> new MoveCheck(call, active, mirror, Move.FAILBACK, topics::contains, accepted)
                                 .require(Duration.ZERO, CliError.NO_FAILBACK))));
         return findings;
-    }
-
-    /** Returns a note for each topic of a running mirror whose configs have changed since a stop. A failure to read them must not fail a move. */
-    public List<String> changedConfigs(PairedCluster standby, String mirror, List<String> topics) {
-        PairedCluster active = standby.equals(here) ? peer() : here;
-        try {
-            Optional<Destination> source = active.hasState() ? active.change(Optional::of) : Optional.empty();
-            return standby
-                    .change(state -> new ChangedConfigs(state, mirror, source)
-                            .read(Set.copyOf(topics)::contains, call.clock().millis()))
-                    .values()
-                    .stream()
-                    .map(changed -> changed.text() + "; " + changed.next())
-                    .toList();
-        } catch (CliException e) {
-            return List.of("warning: the configs of compacted topics were not compared with those at their stop: "
-                    + e.detail());
-        }
     }
 
     /** Reads the part of the other cluster's history that the current or future active cluster lacks. */

@@ -37,7 +37,7 @@ public record StartCauses(Invocation call, Destination destination, StartRequest
             RefusalCode.WIDER_ACCESS,
             RefusalCode.NOT_CREATED);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     /** Runs a start or its preview, and adds the further causes if topics were rejected. */
     public ChangeReport around(Supplier<ChangeReport> run) {

@@ -155,7 +155,7 @@ public final class SwitchoverRun {
 
     private ChangeReport planned(SwitchoverPlan plan, List<String> steps) {
         OlderRecords older = pair.older(plan.direction());
-        notes.addAll(pair.changedConfigs(pair.here(), call.mirror(), plan.mirrored()));
+
         return summarized(new ChangeReport(
                         VERB,
                         call.mirror(),
@@ -463,10 +463,8 @@ public final class SwitchoverRun {
         ChangeReport reversed = incomplete(() -> pair.peer()
                 .change(source -> new Reversal(call.notingOn(pair.peer().name()), VERB, change, source, reverse)
                         .start(planned.direction(), 0, false, false, review)));
-        List<String> changed = pair.changedConfigs(
-                pair.peer(), reverse.name(), planned.direction().topics());
         return new RpoReversal(call, pair, planned.direction(), reverse.name(), change.timeout())
-                .after(reversed.with(changed, Map.of()).abridging(changed, "such topic"), patterns.texts());
+                .after(reversed, patterns.texts());
     }
 
     /** Runs a step after the commit. The hints of other commands, such as --confirm-loss, do not apply to its failures. */

@@ -7,6 +7,7 @@ import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -204,5 +205,11 @@ public record MirrorFacts(
             });
         }
         return taken;
+    }
+
+    /** Returns whether a topic belongs to the mirror only as the recovered topic of another, so that it must never block a move. */
+    public boolean isFollower(String topic) {
+        return !definition.includes().contains(topic)
+                && Names.ofRecovered(topic).filter(own::containsKey).isPresent();
     }
 }

@@ -8,11 +8,17 @@ import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.Clauses;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Releases;
+import io.kmirrord.statemachine.view.StateView;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Removes the source topics that cannot be created on the destination under the mirror's name for them. A cluster has each topic id once,
@@ -63,11 +69,54 @@ public final class NameConflicts {
         }
         Map<UUID, String> existing =
                 await("cannot list the destination's topics", calls.parts().destination()::topicNames);
-        return without(source, candidates, TopicNames.of(facts.definition().config()), existing);
+        Map<String, String> unfollowed = unfollowed(calls, facts, candidates, existing);
+        return without(source, candidates, TopicNames.of(facts.definition().config()), existing, unfollowed);
+    }
+
+    /** Returns why recovered topics stay on the source, by name. */
+    private static Map<String, String> unfollowed(
+            MirrorCalls calls, MirrorFacts facts, List<SourceTopic> candidates, Map<UUID, String> existing) {
+        Set<String> names = candidates.stream()
+                .filter(topic -> facts.isFollower(topic.name()) && !existing.containsKey(topic.id()))
+                .map(SourceTopic::name)
+                .collect(Collectors.toSet());
+        Map<String, String> unfollowed = new HashMap<>();
+        if (names.isEmpty()) {
+            return unfollowed;
+        }
+        DestinationAccess.Described here =
+                await(() -> calls.parts().destination().describe(names));
+        here.topics()
+                .keySet()
+                .forEach(name -> unfollowed.put(
+                        name, "the destination has another topic of that name, which is never replaced"));
+        here.unreadable()
+                .keySet()
+                .forEach(name -> unfollowed.put(name, "the daemons lack permissions for it on the destination"));
+        if (!facts.upgraded()) {
+            names.forEach(name -> unfollowed.putIfAbsent(name, "the destination's upgrade is not complete"));
+        }
+        if (unfollowed.size() < names.size()) {
+            // The source's bridges must hold it in a switchover.
+            List<RecordValue.Heartbeat> bridges =
+                    new ArrayList<>(await(() -> calls.parts().topic().read(StateView::heartbeats))
+                            .values());
+            await(() -> calls.parts().source().site(calls.mirror()))
+                    .ifPresent(site -> bridges.addAll(site.heartbeats().values()));
+            bridges.stream()
+                    .filter(one -> Releases.isRecent(one, calls.nowMs()))
+                    .flatMap(one -> one.bridge().rejected(names).stream())
+                    .forEach(name -> unfollowed.putIfAbsent(name, "the topics.allowed of a storage bridge lacks it"));
+        }
+        return unfollowed;
     }
 
     private static SourceTopics without(
-            SourceTopics source, List<SourceTopic> candidates, TopicNames names, Map<UUID, String> existing) {
+            SourceTopics source,
+            List<SourceTopic> candidates,
+            TopicNames names,
+            Map<UUID, String> existing,
+            Map<String, String> unfollowed) {
         Map<String, String> byMetricName = new HashMap<>();
         if (names.hasPrefix()) {
             existing.values().forEach(name -> byMetricName.put(metricName(name), name));
@@ -80,7 +129,9 @@ public final class NameConflicts {
             String atSource = names.source(name).orElse(name);
             String sameId = existing.getOrDefault(topic.id(), name);
             String colliding = byMetricName.getOrDefault(metricName(name), name);
-            if (!sameId.equals(name) && isPrefixed(atSource, sameId)) {
+            if (unfollowed.containsKey(name)) {
+                copies.put(name, "this recovered topic stays on the source, because " + unfollowed.get(name));
+            } else if (!sameId.equals(name) && isPrefixed(atSource, sameId)) {
                 copies.put(name, copy(atSource, sameId));
             } else if (!sameId.equals(name)) {
                 conflicts.put(

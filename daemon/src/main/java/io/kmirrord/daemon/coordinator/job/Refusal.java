@@ -56,6 +56,7 @@ public record Refusal(RefusalCode code, String text, boolean untilDown, Clauses 
         return switch (code) {
             case NODES_UNKNOWN,
                     SOURCE_UNREACHABLE,
+                    SOURCE_AUTHENTICATION_UNAVAILABLE,
                     ALSO_CLAIMED,
                     NOT_CREATED,
                     PARTITIONS_NOT_ADDED,

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param unavailable why a topic that exists cannot be used, by name
  * @param notAllowed the unavailable topics that the source's profile on this host does not allow
  * @param conflicts the unavailable topics that the destination cannot have under the mirror's name for them
- * @param copies why a topic is ignored, by name: it is the source's mirror of a destination topic
+ * @param copies why a topic is ignored, by name: it is the source's mirror of a destination topic, or a recovered topic that cannot follow
  * @param leftBehind see {@link Names#isLeftBehind}
  */
 public record SourceTopics(

@@ -7,6 +7,7 @@ import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.brokers.BrokerConfig;
+import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -103,7 +104,10 @@ record ClusterRules(Reads reads) {
                     new UUID(topic.id().getMostSignificantBits(), topic.id().getLeastSignificantBits()));
             if (follows && reads.facts.running().contains(name)) {
                 chained.add(name);
-            } else if (!follows && reads.facts.stopped().contains(name) && !excluded.matches(name)) {
+            } else if (!follows
+                    && reads.facts.stopped().contains(name)
+                    && !excluded.matches(name)
+                    && Names.ofRecovered(name).isEmpty()) {
                 stopped.add(name);
             }
         }

@@ -12,6 +12,7 @@ import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.groups.LogRange;
 import io.kmirrord.daemon.sync.groups.LogRanges;
 import io.kmirrord.daemon.sync.groups.LogStarts;
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.settings.TopicNames;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -97,7 +99,29 @@ final class SurveyedTopics {
     SourceSurvey survey(Offsets offsets, DestinationAccess.Described described, LogRanges destination, long nowMs) {
         Map<String, SourceSurvey.Topic> topics = new HashMap<>();
         names.forEach(name -> topics.put(name, topic(name, offsets, described, destination)));
+        topics.entrySet().removeIf(one -> one.getValue().skipped() != null && isEndedFollower(one.getKey()));
         return new SourceSurvey(topics, nowMs);
+    }
+
+    private boolean isEndedFollower(String name) {
+        DesiredTopic own = facts.own().get(name);
+        return own != null && own.state() == Desired.STOPPED && facts.isFollower(name);
+    }
+
+    /** Returns a note for each recovered topic that a move leaves on the source. */
+    List<String> leftBehind() {
+        Map<String, String> left = new TreeMap<>(source.copies());
+        facts.own().forEach((name, own) -> {
+            if (isEndedFollower(name) && source.hasReplaced(own)) {
+                left.put(
+                        name,
+                        "this recovered topic stays on the source, because it replaced the one that was mirrored");
+            }
+        });
+        return left.entrySet().stream()
+                .filter(one -> facts.isFollower(one.getKey()))
+                .map(one -> one.getKey() + ": " + one.getValue())
+                .toList();
     }
 
     private SourceSurvey.Topic topic(

@@ -50,7 +50,7 @@ public record Surveyor(MirrorCalls calls, Supplier<CompletableFuture<DiscoveryJo
      *
      * @param facts the mirror after discovery, by which the destination's offsets were read
      */
-    record Surveyed(SourceSurvey survey, MirrorFacts facts) {}
+    record Surveyed(SourceSurvey survey, MirrorFacts facts, List<String> notes) {}
 
     /**
      * Reads the topics that the patterns select.
@@ -87,7 +87,8 @@ public record Surveyor(MirrorCalls calls, Supplier<CompletableFuture<DiscoveryJo
                 () -> calls.parts().destination().describe(mirrored.keySet()));
         return new Surveyed(
                 completed(topics.survey(offsets, described, destinationOffsets(mirrored, described), calls.nowMs())),
-                facts);
+                facts,
+                topics.leftBehind());
     }
 
     private SourceSurvey completed(SourceSurvey survey) {

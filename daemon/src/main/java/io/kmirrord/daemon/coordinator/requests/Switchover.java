@@ -67,7 +67,7 @@ public final class Switchover extends RepeatedCheck.Check {
         Map<TopicPartition, Long> ends = records.ends(topics);
         List<Obstacle> found = new ArrayList<>();
         topics.forEach(topic -> found.addAll(records.of(topic)));
-        List<String> notes = new ArrayList<>();
+        List<String> notes = new ArrayList<>(surveyed.notes());
         if (found.isEmpty() && !request.fenced()) {
             syncSettings(notes);
             // Renews the report that mirrorctl assesses.

@@ -14,6 +14,7 @@ import io.kmirrord.daemon.sync.LastSuccess;
 import io.kmirrord.daemon.sync.ReportWriter;
 import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.protocol.Backoff;
+import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.MirrorSettings;
@@ -197,7 +198,10 @@ public final class DiscoveryJob {
             source = SourceTopics.of(calls.source().allTopics());
         } catch (NoAnswerException e) {
             throw new RefusedException(
-                    RefusalCode.SOURCE_UNREACHABLE, "cannot list the source's topics: " + e.getMessage());
+                    WireException.lacksIssuer(e.reason())
+                            ? RefusalCode.SOURCE_AUTHENTICATION_UNAVAILABLE
+                            : RefusalCode.SOURCE_UNREACHABLE,
+                    "cannot list the source's topics: " + e.getMessage());
         }
         String known = facts.definition().sourceClusterId();
         if (known != null && !known.equals(source.clusterId())) {

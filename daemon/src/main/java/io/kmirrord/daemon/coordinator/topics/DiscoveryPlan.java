@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param create topics with a desired state that the destination lacks and that never had a state
  * @param grow topics with fewer partitions on the destination than on the source, with the source's count
  * @param stop topics that were deleted on the source and whose partitions have all FAILED for that reason, if the mirror's settings stop
- *     such topics
+ *     such topics; and recovered topics that were deleted or replaced on either cluster
  * @param refused topics that differ from the source's, with the reason
  */
 record DiscoveryPlan(
@@ -62,7 +62,11 @@ record DiscoveryPlan(
             SourceTopic topic = source.topics().get(name);
             DestinationAccess.Topic there = destination.get(name);
             Refusal changed = TopicIdentity.check(facts, own, scope.means(name), source, described);
-            if (changed != null) {
+            if (changed != null && facts.isFollower(name)) {
+                if (own.state() != Desired.STOPPED) {
+                    stop.add(own);
+                }
+            } else if (changed != null) {
                 refused.put(name, changed);
             } else if (own.state() == Desired.STOPPED || unreadable.contains(name)) {
                 return;
@@ -136,7 +140,7 @@ record DiscoveryPlan(
             SourceTopics source,
             DesiredTopic own,
             DestinationAccess.@Nullable Topic there) {
-        return settings.onSourceDelete() == MirrorSettings.OnSourceDelete.STOP
+        return (settings.onSourceDelete() == MirrorSettings.OnSourceDelete.STOP || facts.isFollower(own.topic()))
                 && own.desired().state() == Desired.MIRRORING
                 && !source.unavailable().containsKey(own.topic())
                 && own.topicId() != null

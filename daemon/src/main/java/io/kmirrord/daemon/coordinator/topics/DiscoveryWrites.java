@@ -102,7 +102,7 @@ record DiscoveryWrites(
         }
         List<String> stopped = plan.stop().stream().map(DesiredTopic::topic).toList();
         stopped.forEach(topic -> LOG.warn(
-                "mirror {}: stopping {}, which was deleted on the source (on.source.delete=stop)",
+                "mirror {}: stopping {}, which was deleted (on.source.delete=stop, or a recovered topic)",
                 calls.mirror(),
                 topic));
         return stopped;

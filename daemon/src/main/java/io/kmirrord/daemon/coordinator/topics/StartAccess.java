@@ -113,7 +113,7 @@ record StartAccess(Optional<TopicAccess> compared, Map<String, String> unknown, 
             DestinationAccess.Described there) {
         Set<String> named = (request.includes().isEmpty() ? facts.definition().includes() : request.includes())
                 .stream()
-                        .filter(topic -> first.text().contains("'" + topic + "'") && Names.isTopic(topic))
+                        .filter(Names::isTopic)
                         .filter(topic -> !facts.own().containsKey(topic)
                                 && !there.topics().containsKey(topic))
                         .collect(Collectors.toSet());

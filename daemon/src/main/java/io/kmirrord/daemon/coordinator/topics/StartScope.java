@@ -81,7 +81,7 @@ public final class StartScope {
     /** Returns the patterns that are followed once a request is granted. If every topic was stopped, the earlier patterns are dropped. */
     static List<String> started(MirrorFacts facts, DaemonRequest.StartRequest request) {
         RecordValue.Mirror definition = facts.definition();
-        List<String> requested = request.includes().isEmpty() ? definition.includes() : request.includes();
+        List<String> requested = request.includes().isEmpty() ? definition.includes() : added(definition, request);
         return facts.isOver() ? requested : union(definition.started(), requested);
     }
 
@@ -98,7 +98,24 @@ public final class StartScope {
 
     /** Returns whether the patterns match a topic that is neither internal nor skipped as tooling. */
     public boolean means(String topic) {
-        return matches(topic) && (!Editions.skipsAsTooling(definition, topic) || includeTexts.contains(topic));
+        return (matches(topic) || follows(topic))
+                && (!Editions.skipsAsTooling(definition, topic) || includeTexts.contains(topic));
+    }
+
+    /** A recovered topic follows its topic, except in a start of named topics, which must truncate no others. */
+    private boolean follows(String topic) {
+        return !outright
+                && !excludes.matches(topic)
+                && Names.ofRecovered(topic).filter(this::matches).isPresent();
+    }
+
+    /** Returns the patterns that a start adds to the definition. A recovered topic is not listed, because its owner will delete it. */
+    static List<String> added(RecordValue.Mirror definition, DaemonRequest.StartRequest request) {
+        TopicPatterns all = TopicPatterns.parse(union(definition.includes(), request.includes()));
+        return request.includes().stream()
+                .filter(text -> definition.includes().contains(text)
+                        || Names.ofRecovered(text).filter(all::matches).isEmpty())
+                .toList();
     }
 
     /** Returns the matching topics that are skipped as tooling. */

@@ -96,7 +96,7 @@ final class TopicWrites {
         }
         return new RecordValue.Mirror(
                 config,
-                StartScope.union(before.includes(), request.includes()),
+                StartScope.union(before.includes(), StartScope.added(before, request)),
                 StartScope.union(before.excludes(), request.excludes()),
                 StartScope.started(facts, request),
                 before.sourceClusterId() == null ? clusterId : before.sourceClusterId(),

@@ -269,7 +269,7 @@ public final class FailbackDeadlines {
     private static List<Skipped> items(Map<String, Long> deadlines) {
         String advice = "fail back and catch up before "
                 + Instant.ofEpochSecond(Collections.min(deadlines.values()) / 1000)
-                + ". Raising delete.retention.ms no longer extends that. To wait longer, pause compaction, which lets the log grow until you restore both configs: "
+                + ". Raising delete.retention.ms no longer extends that. To wait longer, pause compaction, which lets the log grow until the standby has caught up and the daemons restore both configs: "
                 + TombstoneHistory.command(
                         "HOST:PORT",
                         deadlines.size() == 1 ? deadlines.keySet().iterator().next() : "TOPIC",
