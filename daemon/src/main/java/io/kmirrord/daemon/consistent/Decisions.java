@@ -13,7 +13,6 @@ import io.kmirrord.daemon.consistent.plan.Verdict;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.DestinationClient;
-import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.daemon.sync.groups.LocalGroups;
 import io.kmirrord.statemachine.codec.RecordSize;
@@ -154,11 +153,11 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
     }
 
     /**
-     * Returns the decision of a survey's points, with sets that open independently of each other.
+     * Returns the decision of a survey's points, in which no group runs ahead of its output or leaves its own offsets.
      *
      * @param opens whether a topic outside the decision is stopped, or is about to be
      */
-    Decision bySet(Scope scope, Decision decision, Survey survey, Predicate<String> opens, String operationId) {
+    Decision forGroups(Decision decision, Survey survey, Predicate<String> opens) {
         Decision lowered;
         try (DestinationClient destination = open()) {
             lowered = OffsetCeilings.read(survey, journal, destination.client()).apply(decision, opens);
@@ -167,10 +166,8 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
                 calls.state().readOwn(view -> LocalGroups.recorded(view, calls.mirror(), GroupType.CONSUMER)));
         local.keySet().removeAll(survey.contents().links().groups());
         DestinationGroups groups = new DestinationGroups(calls.parts().groups());
-        return groups.namingActive(
-                        groups.keeping(lowered, local),
-                        new GroupScope(scope.settings().groups()))
-                .inParts(survey.parts(decision), operationId);
+        return groups.keeping(
+                groups.notAdvancing(lowered, survey.contents().links().plainGroups()), local);
     }
 
     /**

@@ -7,22 +7,21 @@ import static io.kmirrord.daemon.consistent.journal.LogScanner.response;
 import io.kmirrord.daemon.consistent.journal.Decision;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
-import io.kmirrord.daemon.sync.groups.GroupList;
+import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupOffsets;
-import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.settings.NameList;
-import io.kmirrord.statemachine.settings.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 
 /** Adapts a decision to the groups that run on the destination. Blocks, and fails with {@link NoAnswerException}. */
 record DestinationGroups(ClusterGroups groups) {
-    private static final int MOST_NAMED = 20;
 
     /**
      * Leaves the groups that run on both clusters at their own offsets, because the source's would make them skip records.
@@ -33,11 +32,7 @@ record DestinationGroups(ClusterGroups groups) {
         if (local.isEmpty()) {
             return decision;
         }
-        GroupOffsets present = response(DESTINATION, groups.offsets(local.keySet()));
-        if (!present.failed().isEmpty()) {
-            throw new NoAnswerException("the offsets of these groups cannot be read on the destination: "
-                    + NameList.of(present.failed().keySet()).stored());
-        }
+        GroupOffsets present = read(local.keySet());
         Predicate<Decision.Offset> synced =
                 one -> !local.getOrDefault(one.group(), Set.of()).contains(one.topic());
         List<Decision.Offset> offsets =
@@ -62,22 +57,42 @@ record DestinationGroups(ClusterGroups groups) {
                 offsets, decision.ceilings().stream().filter(synced).toList());
     }
 
-    /** Names the groups whose ceilings cannot be applied, because Kafka rejects commits for a group with members. */
-    Decision namingActive(Decision decision, GroupScope scope) {
-        if (decision.ceilings().isEmpty()) {
-            return decision;
-        }
-        GroupList list = response(DESTINATION, groups.list(scope));
-        return decision.changing(
-                decision.point().changedOffsets(),
-                decision.ceilings().stream()
+    /**
+     * Keeps groups without transactions at or below their synced offsets. Their output can be in a topic that lags behind the recovery
+     * point of their input, and only the group sync waits for it.
+     */
+    Decision notAdvancing(Decision decision, Set<String> plain) {
+        Map<String, Map<TopicPartition, CommittedOffset>> synced = read(decision.offsets().stream()
                         .map(Decision.Offset::group)
-                        .distinct()
-                        .filter(group -> list.groups().get(group) == GroupList.Kind.ACTIVE)
-                        .sorted()
-                        .limit(MOST_NAMED)
-                        .map(group -> "group " + Printable.shortLine(group)
-                                + ", which has members and keeps offsets that can be newer than the recovery point")
-                        .toList());
+                        .filter(plain::contains)
+                        .collect(Collectors.toSet()))
+                .offsets();
+        return decision.withOffsets(
+                decision.offsets().stream()
+                        .map(one -> {
+                            CommittedOffset now = synced.getOrDefault(one.group(), Map.of())
+                                    .get(new TopicPartition(one.topic(), one.partition()));
+                            return now == null || now.offset() >= one.offset()
+                                    ? one
+                                    : new Decision.Offset(
+                                            one.group(), one.topic(), one.partition(), now.offset(), now.metadata());
+                        })
+                        .toList(),
+                decision.ceilings());
+    }
+
+    /** Returns the offsets of all these groups. */
+    GroupOffsets read(Set<String> names) {
+        GroupOffsets present = response(DESTINATION, groups.offsets(names));
+        if (!present.failed().isEmpty()) {
+            throw new NoAnswerException("the offsets of these groups cannot be read on the destination: "
+                    + NameList.first(
+                                    present.failed().entrySet().stream()
+                                            .map(one -> one.getKey() + " (" + one.getValue() + ")")
+                                            .toList(),
+                                    3)
+                            .stored());
+        }
+        return present;
     }
 }

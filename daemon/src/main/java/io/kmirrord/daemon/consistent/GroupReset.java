@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DeleteConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -59,7 +60,7 @@ record GroupReset(
     /**
      * The changes that remain.
      *
-     * @param active groups of the decision that have members, which may have read records that are undone
+     * @param active groups with members that may have read records that are undone, or that exceed a ceiling
      * @param deletions offsets that only undone transactions committed
      */
     record Changes(
@@ -93,43 +94,48 @@ record GroupReset(
         }
         Set<String> active = new TreeSet<>();
         Set<String> idle = new HashSet<>();
+        Set<String> capped =
+                decision.ceilings().stream().map(Decision.Offset::group).collect(Collectors.toSet());
+        Set<String> running = new HashSet<>();
         for (String group : synced.of(list)) {
             boolean known = decision.groups().contains(group);
             if (list.groups().get(group) == GroupList.Kind.ACTIVE) {
                 if (known) {
                     active.add(group);
+                } else if (capped.contains(group)) {
+                    running.add(group);
                 }
             } else if (known || !decision.localGroups().contains(group)) {
                 // Group sync can have created a group whose first commit is newer than the journal.
                 idle.add(group);
             }
         }
-        GroupOffsets present = response(DESTINATION, groups.offsets(idle));
-        present.failed().forEach((group, why) -> {
-            throw new NoAnswerException(
-                    "the offsets of group '" + group + "' cannot be read on the destination: " + why);
-        });
+        DestinationGroups destination = new DestinationGroups(groups);
+        GroupOffsets present = destination.read(idle);
+        // Kafka rejects a commit for a group with members.
+        above(decision, scope, destination.read(running)).forEach(ceiling -> active.add(ceiling.group()));
         Changes changes = compare(decision, synced, active, present);
-        lower(decision, scope, present, changes);
+        above(decision, scope, present)
+                .forEach(ceiling -> changes.commits()
+                        .computeIfAbsent(ceiling.group(), _ -> new HashMap<>())
+                        .put(
+                                new TopicPartition(ceiling.topic(), ceiling.partition()),
+                                new OffsetAndMetadata(ceiling.offset(), ceiling.metadata())));
         return changes;
     }
 
-    /** Applies the ceilings, except to a group that has read what clients wrote after the stop: it runs on the destination. */
-    private static void lower(Decision decision, Scope scope, GroupOffsets present, Changes changes) {
-        for (Decision.Offset ceiling : decision.ceilings()) {
+    /** Returns the ceilings that groups exceed, except for a group that has read what clients wrote after the stop: it has moved. */
+    private static Stream<Decision.Offset> above(Decision decision, Scope scope, GroupOffsets present) {
+        return decision.ceilings().stream().filter(ceiling -> {
             TopicPartition partition = new TopicPartition(ceiling.topic(), ceiling.partition());
             CommittedOffset now =
                     present.offsets().getOrDefault(ceiling.group(), Map.of()).get(partition);
             Recorded state = scope.states().get(partition);
-            if (now != null
+            return now != null
                     && now.offset() > ceiling.offset()
                     && state != null
-                    && isRewindable(state, now.offset(), ceiling.offset())) {
-                changes.commits()
-                        .computeIfAbsent(ceiling.group(), group -> new HashMap<>())
-                        .put(partition, new OffsetAndMetadata(ceiling.offset(), ceiling.metadata()));
-            }
-        }
+                    && isRewindable(state, now.offset(), ceiling.offset());
+        });
     }
 
     /** A group that has passed the mark keeps its offset if the ceiling is the end of the mirrored records, which is the same position. */

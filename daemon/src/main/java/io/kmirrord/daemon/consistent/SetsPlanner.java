@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.stage.MirroredTopic;
 import io.kmirrord.statemachine.stage.MirroredTopics;
 import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
 import io.kmirrord.statemachine.view.RecoveryCause;
+import io.kmirrord.statemachine.view.RecoveryProblem;
 import io.kmirrord.statemachine.view.RecoverySets.Status;
 import io.kmirrord.statemachine.view.RecoverySets.TopicSet;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
@@ -99,8 +100,13 @@ record SetsPlanner(
                             set.status() == Status.BLOCKED || (set.status() == Status.NEEDS_CONFIRMATION && !confirmed))
                     .toList();
             if (unready.isEmpty()) {
-                decision = Optional.of(supervisor.decisions.bySet(
-                        scope, preview.decision().orElseThrow(), survey, opens::contains, operationId));
+                Decision planned = preview.decision().orElseThrow();
+                Decision ready = supervisor
+                        .decisions
+                        .forGroups(planned, survey, opens::contains)
+                        .inParts(survey.parts(planned), operationId);
+                unready = heldByGroups(scope, ready, sets);
+                decision = unready.isEmpty() ? Optional.of(ready) : Optional.empty();
             }
             unconfirmed.putAll(confirmed ? Map.of() : old);
             undecided |= survey.blocked().stream().anyMatch(Verdict.Blocked::undecided)
@@ -112,6 +118,19 @@ record SetsPlanner(
                 closed.stream().anyMatch(set -> set.status() == Status.NEEDS_CONFIRMATION) ? offsets(unconfirmed) : -1;
         supervisor.offers.add(figure, unconfirmed, System.nanoTime());
         return new Result(decision, closed, figure, undecided && !closed.isEmpty(), unordered);
+    }
+
+    /** A group with members keeps its offsets in the other topics, so no set may lose records that it has produced from them. */
+    private List<TopicSet> heldByGroups(Scope scope, Decision decision, List<TopicSet> sets) {
+        if (decision.ceilings().isEmpty()) {
+            return List.of();
+        }
+        return supervisor.decisions.failover(decision).groups().changes(decision, scope).obstacle().stream()
+                .flatMap(reason -> sets.stream()
+                        .filter(set -> set.truncatedOffsets() > 0)
+                        .map(set -> TopicSet.blocked(
+                                set.topics(), set.groups(), new RecoveryProblem(RecoveryCause.ACTIVE_GROUP, reason))))
+                .toList();
     }
 
     private SetRules rules(Scope scope, Survey survey, Map<String, Long> limitsMs) {

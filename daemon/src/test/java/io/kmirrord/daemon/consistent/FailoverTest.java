@@ -13,7 +13,6 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupList;
-import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Memory;
@@ -257,18 +256,32 @@ class FailoverTest {
     }
 
     @Test
-    void aGroupWithMembersThatKeepsANewerOffsetIsNamed() {
-        groups.kind("local", GroupList.Kind.ACTIVE);
-        Decision lowered = decision.withOffsets(
-                List.of(),
-                List.of(new Decision.Offset("local", "d", 0, 1, ""), new Decision.Offset("app", "d", 0, 1, "")));
-        assertThat(new DestinationGroups(groups)
-                        .namingActive(lowered, new GroupScope(scope().settings().groups()))
-                        .point()
-                        .notCovered())
-                .singleElement()
-                .asString()
-                .startsWith("group local,");
+    void aGroupWithoutTransactionsIsNotAdvancedBeyondItsSyncedOffset() {
+        groups.commit("app", A, new CommittedOffset(3, -1, "synced"));
+        groups.commit("unsynced", A, new CommittedOffset(2, -1, ""));
+        decision = new DestinationGroups(groups).notAdvancing(decision, Set.of("app"));
+        step();
+        TOPICS.forEach(this::rewound);
+        step();
+        assertThat(groups.committed("app", A)).isEqualTo(new CommittedOffset(3, -1, "synced"));
+        assertThat(groups.committed("unsynced", A)).isEqualTo(new CommittedOffset(5, -1, ""));
+    }
+
+    @Test
+    void aGroupWithMembersHoldsTheFailoverOnlyWhileItExceedsACeiling() {
+        TopicPartition outside = new TopicPartition("d", 0);
+        states.desired("m", "d", id("d"), 1, 0, Desired.STOPPED);
+        rewound("d");
+        groups.commit("forwarder", outside, new CommittedOffset(30, -1, ""));
+        groups.kind("forwarder", GroupList.Kind.ACTIVE);
+        decision = decision.withOffsets(decision.offsets(), List.of(new Decision.Offset("forwarder", "d", 0, 20, "")));
+        step();
+        TOPICS.forEach(this::rewound);
+        assertThat(step().toString()).contains("active members on the destination: forwarder");
+        groups.commit("forwarder", outside, new CommittedOffset(20, -1, ""));
+        step();
+        step();
+        assertThat(open()).isEqualTo(TOPICS);
     }
 
     @Test

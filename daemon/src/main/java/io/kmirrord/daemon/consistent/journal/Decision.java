@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param localGroups that only the destination has; their offsets stay
  * @param expiresMs wall clock; unless the failover has started by then, it is planned again
  * @param parts that open independently of each other; none if all topics open together
- * @param ceilings the highest offsets that groups without members may keep in the mirror's other topics that open
+ * @param ceilings the highest offsets that groups may keep in the mirror's other topics that open
  * @param operation the command's entry in the history, which tells a failover from a stop; null for a failover of all sets or none
  */
 public record Decision(

@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -68,6 +69,9 @@ public final class Recorder implements AutoCloseable {
 
     private @Nullable Pages pages;
 
+    /** Whether the mirror's first recording has yet to read its {@link EarlierInputs}. */
+    private boolean needsInputs;
+
     /** Not the thread's interrupt status, which is cleared while a producer closes. */
     private volatile boolean closed;
 
@@ -94,6 +98,7 @@ public final class Recorder implements AutoCloseable {
         this.limits = limits;
         this.discoverSoon = discoverSoon;
         continued = last;
+        needsInputs = last.isEmpty();
         thread = Threads.daemon("kmirrord-journal-" + calls.mirror(), this::run);
         thread.start();
     }
@@ -225,6 +230,12 @@ public final class Recorder implements AutoCloseable {
             Recording recording = present.recording;
             ClusterMetadata metadata = response(source.client().metadata(recording.wanted(scope)));
             recording.update(scope, new SourceListing(metadata, source.profile().policy()));
+            if (needsInputs) {
+                addSets(EarlierInputs.read(source.client(), metadata, recording.coverage).stream()
+                        .map(List::of)
+                        .toList());
+                needsInputs = false;
+            }
             try (Recording.Session session = recording
                     .new Session(
                             source.client(),
@@ -296,9 +307,7 @@ public final class Recorder implements AutoCloseable {
                 recording.update(
                         scope, new SourceListing(listed, source.profile().policy()));
                 limited = limits.place(scope);
-                Optional.of(written.takeSets(scope))
-                        .filter(some -> !some.isEmpty())
-                        .ifPresent(sets::set);
+                addSets(written.takeSets(scope));
             }
             // The next recording takes its positions before this one's last round, so that no transaction is between
             // them.
@@ -323,6 +332,11 @@ public final class Recorder implements AutoCloseable {
             pauseUntil(startNanos + Math.max(ROUND.toNanos(), ROUND_PER_PARTITION.toNanos() * partitions));
             idle = waitWhileIdle(scope, aligned(scope, limited), written, session);
         }
+    }
+
+    private void addSets(List<List<String>> more) {
+        sets.updateAndGet(
+                known -> Stream.concat(known.stream(), more.stream()).distinct().toList());
     }
 
     private Scope currentScope() {

@@ -117,7 +117,7 @@ final class SourceLogs {
     }
 
     /** Returns the partitions of an internal topic; none if the source has not created it yet. */
-    private static List<TopicPartition> partitions(ClusterMetadata metadata, String name) {
+    static List<TopicPartition> partitions(ClusterMetadata metadata, String name) {
         ClusterMetadata.Topic topic = metadata.topic(name);
         if (topic == null || topic.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
             return List.of();

@@ -6,6 +6,7 @@ import io.kmirrord.statetopic.TopicOrder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,9 @@ public final class Links {
 
     /** With the journal offset of the last round that had the link. */
     private final Map<Link, Long> links = new HashMap<>();
+
+    /** The groups that commit outside of transactions, likewise. */
+    private final Map<String, Long> plainGroups = new HashMap<>();
 
     /**
      * Topics that transactions or a declared order connect, with the groups whose offsets they commit. Immutable.
@@ -69,7 +73,9 @@ public final class Links {
             }
         }
         for (Round.Commit commit : round.commits()) {
-            if (commit.producerId() != Round.Commit.PLAIN) {
+            if (commit.producerId() == Round.Commit.PLAIN) {
+                commit.offsets().forEach(one -> plainGroups.put(one.group(), offset));
+            } else {
                 commit.outside().forEach(topic -> add(commit.producerId(), Kind.OUTSIDE, topic, offset));
                 for (Round.Offset one : commit.offsets()) {
                     add(
@@ -90,10 +96,11 @@ public final class Links {
     /** Forgets the links that only rounds below an offset of the journal had. */
     public void trim(long offset) {
         links.values().removeIf(last -> last < offset);
+        plainGroups.values().removeIf(last -> last < offset);
     }
 
     public int size() {
-        return links.size();
+        return links.size() + plainGroups.size();
     }
 
     /** Returns the topics that transactions consume. */
@@ -109,6 +116,13 @@ public final class Links {
     /** Returns the groups whose offsets transactions commit. */
     public Set<String> groups() {
         return names(Kind.GROUP);
+    }
+
+    /** Returns the groups that have committed, but never in a transaction. */
+    public Set<String> plainGroups() {
+        Set<String> plain = new HashSet<>(plainGroups.keySet());
+        plain.removeAll(groups());
+        return plain;
     }
 
     private Set<String> names(Kind kind) {
