@@ -263,7 +263,7 @@ groups:
         expr: sum by (cluster, mirror) (kmirrord_findings{code="NO_RECOVERY_POINT"}) > 0
         for: 5m
         labels:
-          severity: warning
+          severity: critical
         annotations:
           summary: Mirror {{ $labels.mirror }} has no known consistent recovery point, so a failover may leave topics with transactions read-only
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordnorecoverypoint

@@ -551,7 +551,7 @@ tests:
       - eval_time: 7m
         expr: ALERTS{alertstate="firing"}
         exp_samples:
-          - labels: 'ALERTS{alertname="KmirrordNoRecoveryPoint",alertstate="firing",mirror="west",severity="warning"}'
+          - labels: 'ALERTS{alertname="KmirrordNoRecoveryPoint",alertstate="firing",mirror="west",severity="critical"}'
             value: 1
 
   - name: KmirrordOldRecoveryPoint

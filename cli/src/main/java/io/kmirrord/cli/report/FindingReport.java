@@ -80,7 +80,7 @@ record FindingReport(
     static FindingReport of(Finding finding, About mirror) {
         return new FindingReport(
                 finding.code(),
-                finding.code().severity(),
+                finding.severity(),
                 finding.reason().isEmpty() ? null : finding.reason(),
                 finding.count(),
                 finding.scope(),

@@ -36,7 +36,7 @@ public record Assessment(
     public static Assessment of(Evidence evidence, long nowMs) {
         List<Finding> findings = findings(evidence);
         Health health = findings.stream()
-                .map(finding -> finding.code().severity())
+                .map(Finding::severity)
                 .max(Comparator.naturalOrder())
                 .orElse(evidence.partitions().isEmpty() ? Health.UNKNOWN : Health.HEALTHY);
         SortedMap<String, Quantity> lags = byTopic(evidence, Set.of(), Loss::lag, nowMs);

@@ -59,6 +59,13 @@ public record Finding(FindingCode code, String reason, int count, List<String> s
         scope = List.copyOf(scope);
     }
 
+    /** Returns the code's severity, except for a search that is only overdue, as it is for seconds after a change of coordinator. */
+    public Health severity() {
+        return code == FindingCode.NO_RECOVERY_POINT && reason.equals(RecoverySearch.OVERDUE)
+                ? Health.WARNING
+                : code.severity();
+    }
+
     static Finding of(FindingCode code, List<String> scope) {
         return new Finding(code, "", scope.size(), scope, -1);
     }

@@ -228,7 +228,7 @@ public enum FindingCode {
             "to catch up at full speed, at the cost of produce latency on the destination, set"
                     + " fetch.yields.to.clients=false in the daemons' files; no restart is needed"),
     NO_RECOVERY_POINT(
-            Health.WARNING,
+            Health.CRITICAL,
             MoveRule.RECOVERY_POINT,
             Scope.ITEMS,
             Subject.NONE,

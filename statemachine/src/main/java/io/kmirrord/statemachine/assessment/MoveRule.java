@@ -111,7 +111,7 @@ public enum MoveRule {
             IRRELEVANT,
             IRRELEVANT,
             IRRELEVANT,
-            "only `failover --consistent` needs a recovery point, and it searches for one itself");
+            "a failover searches for its recovery points itself, and planned moves need none");
 
     private final MoveEffect failover;
     private final MoveEffect promote;

@@ -42,7 +42,7 @@ public final class MoveTable {
         }
 
         public Health severity() {
-            return finding.code().severity();
+            return finding.severity();
         }
 
         /** Returns the group under which reports list it. */

@@ -225,7 +225,7 @@ final class AssessmentTest {
         Coordinated searching = round(RecoveryPoint.SUBJECT, 600_000, 1_000).coordinated();
         assertFinds(
                 new Evidence(List.of(caughtUp()), failed, searching, List.of(), Samples.NOT_LISTED),
-                Health.WARNING,
+                Health.CRITICAL,
                 FindingCode.NO_RECOVERY_POINT);
         assertFinds(
                 new Evidence(
