@@ -29,13 +29,15 @@ import java.util.stream.Collectors;
  * @param derivedOrder the default of {@code consistent.failover.order}; empty if that is set, or the journal is {@link Journal#OFF}
  * @param topics all of the mirror, including the stopped ones
  * @param uses of those topics that transactions have used
+ * @param plain the topics in which the coordinator has looked for transactions, and has found none
  */
 public record Consistency(
         Journal journal,
         MirrorSettings settings,
         Optional<String> derivedOrder,
         Set<String> topics,
-        Map<String, TransactionUse> uses) {
+        Map<String, TransactionUse> uses,
+        Set<String> plain) {
 
     /** The state of a mirror's journal. */
     public enum Journal {
@@ -74,10 +76,15 @@ public record Consistency(
     private static Consistency of(StateView view, String mirror, RecordValue.Mirror definition, MirrorSettings own) {
         Set<String> topics = Set.copyOf(view.topics(mirror).keySet());
         Map<String, TransactionUse> uses = new TreeMap<>();
+        Set<String> plain = new HashSet<>();
         for (String topic : topics) {
             if (view.get(new RecordKey.TransactionUse(mirror, topic)).orElse(null) instanceof TransactionUse use
                     && use.sinceGeneration() == definition.sinceGeneration()) {
-                uses.put(topic, use);
+                if (use.inSet()) {
+                    uses.put(topic, use);
+                } else {
+                    plain.add(topic);
+                }
             }
         }
         boolean declared = !own.order().equals(OrderSetting.NONE);
@@ -98,7 +105,8 @@ public record Consistency(
                         .orElseThrow(),
                 derived,
                 topics,
-                Map.copyOf(uses));
+                Map.copyOf(uses),
+                Set.copyOf(plain));
     }
 
     /** Returns whether a mirror's journal is {@link Journal#ON}, without a scan of its topics. Reads a view, on its thread. */

@@ -3,11 +3,13 @@ package io.kmirrord.cli.cluster;
 
 import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.bridge.truncation.Truncation;
+import io.kmirrord.bridge.wire.TransactionQuery;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.statetopic.cluster.Parallel;
 import io.kmirrord.statetopic.cluster.Results;
+import io.kmirrord.statetopic.kafka.LeaderQuery;
 import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.statetopic.kafka.Topics;
 import java.time.Duration;
@@ -114,14 +116,15 @@ final class AdminTopics implements TopicLookup {
     }
 
     @Override
-    public Set<String> transactional(Collection<String> topics) {
+    public Map<TopicPartition, Boolean> transactional(Set<TopicPartition> partitions) {
         try {
-            return TransactionalTopics.read(client, cluster.within(QUERY).brokers(), topics, QUERY);
+            return new LeaderQuery(client, TransactionQuery.RESOURCE)
+                    .send(cluster.within(QUERY).brokers(), partitions, QUERY);
         } catch (CliException | KafkaException e) {
             LOG.warn(
                     "only the state topic shows which topics have transactions, because the brokers cannot be queried: {}",
                     e.getMessage());
-            return Set.of();
+            return Map.of();
         }
     }
 

@@ -41,8 +41,11 @@ public interface TopicLookup extends AutoCloseable {
      */
     Map<TopicPartition, Long> openTransactions(Collection<TopicPartition> partitions);
 
-    /** Returns the mirror topics for which a leader reports a transactional producer. Blocks for some seconds at most, and does not fail. */
-    Set<String> transactional(Collection<String> topics);
+    /**
+     * Returns whether mirror partitions have a transactional producer. Those whose leader does not respond are left out. Blocks for some
+     * seconds at most, and does not fail.
+     */
+    Map<TopicPartition, Boolean> transactional(Set<TopicPartition> partitions);
 
     /**
      * Returns the partitions for which a consumer group has committed offsets: none for a group that does not exist, and an empty

@@ -90,11 +90,11 @@ public enum CliError {
     TOPIC_IN_OTHER_MIRROR(
             2003,
             "topic '%s' already belongs to mirror '%s' (desired state %s), and a topic can have only one source",
-            "to move the topic, run `mirrorctl stop {2:MIRROR} --topics {1:TOPIC}`, then retry"),
+            "to move the topic, run `mirrorctl stop {2:MIRROR} --topics {1:TOPIC} --accept TORN_TRANSACTIONS`, then retry"),
     MIRROR_NOT_EMPTY(
             2004,
             "cannot delete mirror '%s': it has topics that are not STOPPED: %s",
-            "run `mirrorctl stop {1:MIRROR}` to end mirroring and make them writable, then retry"),
+            "run `mirrorctl stop {1:MIRROR} --accept TORN_TRANSACTIONS` to make them writable as they are, then retry. If applications are to use them, promote them or fail over instead"),
     ALREADY_STARTED(
             2005,
             "mirror '%s' has already started these topics: %s",

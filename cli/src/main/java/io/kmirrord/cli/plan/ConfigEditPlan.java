@@ -121,6 +121,6 @@ public record ConfigEditPlan(
                 : List.of(Plural.of(live.size(), "started topic is", "started topics are")
                         + " now excluded but still mirrored, including " + live.get(0)
                         + "; to end mirroring: `mirrorctl stop " + mirror
-                        + Commands.topics(excludes.add().texts()) + "`");
+                        + Commands.topics(excludes.add().texts()) + " --accept " + SetSelection.TORN + "`");
     }
 }

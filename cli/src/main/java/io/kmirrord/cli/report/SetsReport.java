@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The result of the rewinds of a stop or failover, or their preview. Immutable.
  *
  * @param closed the topics that stay read-only, because they were not rewound or their rewind is stuck
  * @param unordered the topics that open without their derived order
+ * @param unknown the topics that count as transactional because a leader did not respond
  * @param command the same command, without the consents
  * @param nowMs the daemons' wall clock
  */
@@ -28,6 +30,7 @@ public record SetsReport(
         SetsOutcome outcome,
         List<String> closed,
         List<String> unordered,
+        Set<String> unknown,
         String command,
         SetChoices given,
         long nowMs) {
@@ -40,6 +43,20 @@ public record SetsReport(
     public static final String LOCAL_STATE =
             "First delete the local state of Kafka Streams applications, which can be newer than the recovery point";
 
+    private static final String UNKNOWN = "it may have transactions, and one of its leaders does not respond";
+
+    /** Returns the same with further topics that stay read-only. */
+    public SetsReport closing(List<String> topics) {
+        return new SetsReport(
+                outcome,
+                Stream.concat(closed.stream(), topics.stream()).sorted().toList(),
+                unordered,
+                unknown,
+                command,
+                given,
+                nowMs);
+    }
+
     /** Returns the consent that would open a closed set at an older recovery point; empty if no set has one. */
     public Optional<SetChoices> olderPoint() {
         long offsets = outcome.closed().confirmLoss();
@@ -48,6 +65,9 @@ public record SetsReport(
 
     /** Returns why a topic stays read-only, without the names of groups or other topics. */
     public String cause(String topic) {
+        if (unknown.contains(topic)) {
+            return UNKNOWN;
+        }
         return outcome.closed().sets().stream()
                 .filter(set -> set.topics().contains(topic))
                 .map(set -> set.problem().cause().text())
@@ -106,8 +126,14 @@ public record SetsReport(
     private String reasons() {
         Set<String> own = Set.copyOf(closed);
         List<String> reasons = new ArrayList<>();
+        List<String> unreported = closed.stream().filter(unknown::contains).toList();
+        if (!unreported.isEmpty()) {
+            reasons.add(Texts.some(unreported) + ": " + UNKNOWN);
+        }
         for (RecoverySets.TopicSet set : outcome.closed().sets()) {
-            List<String> topics = set.topics().stream().filter(own::contains).toList();
+            List<String> topics = set.topics().stream()
+                    .filter(topic -> own.contains(topic) && !unknown.contains(topic))
+                    .toList();
             if (!topics.isEmpty() && reasons.size() < Screen.SOME) {
                 reasons.add(Texts.some(topics)
                         + (set.status() == RecoverySets.Status.BLOCKED

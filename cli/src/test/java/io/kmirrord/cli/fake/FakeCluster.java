@@ -27,6 +27,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,6 +52,9 @@ public final class FakeCluster {
     public final Map<PartitionId, PartitionProgress> earlier = new HashMap<>();
     /** First offsets that open transactions hold back. */
     public final Map<TopicPartition, Long> transactions = new HashMap<>();
+
+    /** The partitions whose leader does not respond to the query for transactions. */
+    public final Set<TopicPartition> unreported = new HashSet<>();
 
     /** Partitions with committed offsets, by group. */
     public final Map<String, Set<TopicPartition>> groups = new HashMap<>();
@@ -263,11 +267,10 @@ public final class FakeCluster {
         }
 
         @Override
-        public Set<String> transactional(Collection<String> names) {
-            return transactions.keySet().stream()
-                    .map(TopicPartition::topic)
-                    .filter(names::contains)
-                    .collect(Collectors.toSet());
+        public Map<TopicPartition, Boolean> transactional(Set<TopicPartition> partitions) {
+            return partitions.stream()
+                    .filter(partition -> !unreported.contains(partition))
+                    .collect(Collectors.toMap(partition -> partition, transactions::containsKey));
         }
 
         @Override

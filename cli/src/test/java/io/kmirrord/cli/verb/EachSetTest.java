@@ -10,6 +10,7 @@ import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.FakeCluster.Run;
 import io.kmirrord.cli.fake.Leaders;
 import io.kmirrord.cli.fake.Samples;
+import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Memory;
@@ -34,6 +35,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -192,6 +195,45 @@ final class EachSetTest {
         assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
         assertThat(run.out()).contains("still read-only: users");
         assertThat(stoppedPlainly()).isEmpty();
+    }
+
+    @Test
+    void aTopicWhoseLeaderDoesNotRespondCountsAsTransactional() {
+        cluster.unreported.add(new TopicPartition("users", 0));
+        Run run = cluster.run("failover", "west", "--yes");
+        assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
+        assertThat(run.out()).contains("still read-only: users", "one of its leaders does not respond", TORN);
+        assertThat(stoppedPlainly()).isEmpty();
+    }
+
+    @Test
+    void aTopicThatIsKnownToBePlainNeedsNoResponseOfItsLeader() {
+        cluster.state.seed(new StateRecord(
+                new RecordKey.TransactionUse("west", "users"), TransactionUse.none(Samples.GENERATION - 1, 1)));
+        cluster.unreported.add(new TopicPartition("users", 0));
+        assertThat(cluster.run("failover", "west", "--yes").exitCode()).isZero();
+        assertThat(stoppedPlainly()).containsExactly("users");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"delete west --yes", "config west --add-exclude orders"})
+    void aPrintedStopWorksWithoutARecoveryPoint(String line) {
+        coordinator = _ -> SetsOutcome.blocked(List.of("orders"), RecoveryCause.LAG, "orders-1 lags");
+        Run run = cluster.run(line.split(" "));
+        Matcher printed = Pattern.compile("`mirrorctl (stop [^`]*)`").matcher(run.out() + run.err());
+        assertThat(printed.find()).as("%s", run).isTrue();
+        cluster.type("west");
+        assertThat(cluster.run(printed.group(1).split(" ")).exitCode()).isZero();
+        assertThat(stoppedPlainly()).contains("orders");
+    }
+
+    @Test
+    void noErrorPrintsAStopThatCanLeaveATopicReadOnly() {
+        assertThat(List.of(CliError.values()))
+                .map(CliError::remedy)
+                .filteredOn(remedy -> remedy.contains("mirrorctl stop"))
+                .isNotEmpty()
+                .allMatch(remedy -> remedy.contains("--accept TORN_TRANSACTIONS`"));
     }
 
     @Test

@@ -26,6 +26,19 @@ final class TransactionUses {
         add(topics.stream().map(List::of).toList(), topics);
     }
 
+    /** Adds topics in which no partition has a transactional batch, unless transactions are known to use them. */
+    synchronized void plain(Set<String> topics) {
+        if (!topics.isEmpty()) {
+            state.write(state.readOwn(view -> Consistency.of(view, state.mirror()).stream()
+                    .flatMap(stored ->
+                            topics.stream().filter(topic -> !stored.uses().containsKey(topic)))
+                    .map(topic -> new StateRecord(
+                            new RecordKey.TransactionUse(state.mirror(), topic),
+                            TransactionUse.none(since(view), state.nowMs())))
+                    .toList()));
+        }
+    }
+
     /** Adds sets of topics that transactions connect. */
     void linked(List<List<String>> sets) {
         add(sets, Set.of());

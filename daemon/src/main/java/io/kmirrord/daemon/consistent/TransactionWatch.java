@@ -89,6 +89,16 @@ final class TransactionWatch {
         Set<String> found = find(facts.unknown());
         uses.written(found);
         want(wanted || !found.isEmpty());
+        // A failover decides by this record if it cannot query a leader.
+        Set<String> checked =
+                facts.unknown().stream().map(TopicPartition::topic).collect(Collectors.toCollection(HashSet::new));
+        facts.unknown().stream()
+                .filter(partition -> !plain.containsKey(partition))
+                .map(TopicPartition::topic)
+                .forEach(checked::remove);
+        checked.removeIf(topic ->
+                consistency.plain().contains(topic) || consistency.uses().containsKey(topic));
+        uses.plain(checked);
     }
 
     private void want(boolean now) {
@@ -122,7 +132,8 @@ final class TransactionWatch {
     private Set<String> find(Set<TopicPartition> unknown) {
         plain.keySet().retainAll(unknown);
         Map<TopicPartition, Long> changed = new HashMap<>(unknown.isEmpty() ? Map.of() : leaders.ends(unknown));
-        changed.entrySet().removeIf(end -> end.getValue().equals(plain.getOrDefault(end.getKey(), 0L)));
+        changed.entrySet().stream().filter(end -> end.getValue() == 0).forEach(empty -> plain.put(empty.getKey(), 0L));
+        changed.entrySet().removeIf(end -> end.getValue().equals(plain.get(end.getKey())));
         Set<String> found = new HashSet<>();
         if (!changed.isEmpty()) {
             Map<TopicPartition, Boolean> reported = leaders.transactional(Set.copyOf(changed.keySet()));

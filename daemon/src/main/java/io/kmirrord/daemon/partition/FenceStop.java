@@ -74,14 +74,26 @@ public final class FenceStop {
             controller.raiseEpoch(partition, new Effect.RaiseEpoch(id, target)).join();
             return Optional.of("the broker has not applied leader epoch " + target + " yet");
         }
+        boolean untimed = endsWithoutTimestamp(partition, log);
+        // A bridge of 0.7.0 reads the time of the stop from the mark's max timestamp, so only a log without timestamps
+        // goes without it.
+        BridgeEffects marks = new BridgeEffects(bridge, () -> untimed);
         local.abortOpen(partition, new Effect.AbortOpen(id)).join();
         // Never omitted: the settings and the daemons' versions are in the state topic.
         long gap = offsetGap.orElseGet(() -> isExempt(partition, log) ? 0 : OffsetGaps.UNKNOWN_RATE);
-        (gap > 0 ? local.putGap(partition, id, gap) : local.putMark(partition, id)).join();
+        (gap > 0 ? marks.putGap(partition, id, gap) : marks.putMark(partition, id)).join();
         controller
                 .openPartition(partition, new Effect.OpenPartition(id, stopEpoch))
                 .join();
         return Optional.empty();
+    }
+
+    private boolean endsWithoutTimestamp(MirrorPartition partition, Response.PartitionDescription log) {
+        return log.logEndOffset() > log.logStartOffset()
+                && local.headerAt(partition, log.logEndOffset() - 1)
+                        .join()
+                        .filter(last -> !last.isControl() && last.maxTimestamp() < 0)
+                        .isPresent();
     }
 
     private boolean isExempt(MirrorPartition partition, Response.PartitionDescription log) {

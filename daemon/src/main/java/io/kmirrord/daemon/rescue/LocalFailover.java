@@ -7,6 +7,7 @@ import io.kmirrord.bridge.client.ClientConfig;
 import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.bridge.wire.TransactionQuery;
 import io.kmirrord.daemon.config.ConfigFile;
 import io.kmirrord.daemon.config.DaemonConfig;
 import io.kmirrord.daemon.controller.ControllerCalls;
@@ -17,7 +18,10 @@ import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.settings.SettingsException;
+import io.kmirrord.statetopic.cluster.Cluster;
+import io.kmirrord.statetopic.kafka.LeaderQuery;
 import io.kmirrord.statetopic.kafka.Problems;
+import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -38,10 +42,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 
 /**
- * Opens the mirror partitions that the local broker leads, using only the storage bridge and the fences. It needs
+ * Opens the mirror partitions that the local broker leads, using only the brokers and their fences. It needs
  * neither the state topic nor a running daemon. The exit codes have the meanings of those of {@code mirrorctl}. For one
  * thread; blocks.
  */
@@ -57,6 +65,7 @@ public final class LocalFailover {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static final Duration BRIDGE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(250);
     /** As many as the bridge forwards to the controller concurrently. */
     private static final int THREADS = 64;
@@ -67,15 +76,28 @@ public final class LocalFailover {
     private final FailoverArguments arguments;
     private final BridgeClient bridge;
     private final FenceStop stop;
+    private final Leader leader;
     private final Duration patience;
     private final Consumer<String> out;
     private final LocalReplicas replicas = new LocalReplicas();
 
+    /** The local broker's listener. */
+    interface Leader {
+        /** Returns whether each partition has a transactional producer, without those that are not reported. */
+        Map<TopicPartition, Boolean> transactional(Set<TopicPartition> partitions);
+    }
+
     LocalFailover(
-            FailoverArguments arguments, BridgeClient bridge, FenceStop stop, Duration patience, Consumer<String> out) {
+            FailoverArguments arguments,
+            BridgeClient bridge,
+            FenceStop stop,
+            Leader leader,
+            Duration patience,
+            Consumer<String> out) {
         this.arguments = arguments;
         this.bridge = bridge;
         this.stop = stop;
+        this.leader = leader;
         this.patience = patience;
         this.out = out;
     }
@@ -92,8 +114,27 @@ public final class LocalFailover {
         try (BridgeClient bridge = BridgeClients.connect(ClientConfig.of(socket, "kmirrord " + OPTION))) {
             FenceStop stop = new FenceStop(
                     bridge, new ControllerCalls(bridge, config.runtime().backoff()));
-            return new LocalFailover(arguments, bridge, stop, PATIENCE, line -> out.println(Printable.lines(line)))
+            return new LocalFailover(
+                            arguments,
+                            bridge,
+                            stop,
+                            partitions -> query(config, partitions, out),
+                            PATIENCE,
+                            line -> out.println(Printable.lines(line)))
                     .run(socket);
+        }
+    }
+
+    private static Map<TopicPartition, Boolean> query(
+            DaemonConfig config, Set<TopicPartition> partitions, PrintStream out) {
+        Map<String, Object> client = config.destination().client();
+        try (Admin admin = RoutedClients.admin(client)) {
+            Cluster cluster = new Cluster(admin, QUERY_TIMEOUT, KafkaException::new);
+            return new LeaderQuery(client, TransactionQuery.RESOURCE)
+                    .send(cluster.brokers(), partitions, QUERY_TIMEOUT);
+        } catch (KafkaException e) {
+            out.println(Printable.line("The brokers cannot be queried for transactions: " + Problems.text(e)));
+            return Map.of();
         }
     }
 
@@ -139,9 +180,9 @@ public final class LocalFailover {
         if (!arguments.confirmed()) {
             return report(node, before, partition -> "not opened without --yes; opening cannot be undone");
         }
-        if (!arguments.torn() && isRecorded(before)) {
+        if (!arguments.torn() && (isRecorded(before) || mayHaveTransactions(before))) {
             out.accept("Nothing was changed: mirror '" + arguments.mirror()
-                    + "' has transactions or ordered topics, and this command cannot rewind"
+                    + "' may have transactions or ordered topics, and this command cannot rewind"
                     + " them to a recovery point. Repair the state topic and run `mirrorctl failover`, or add --accept "
                     + FailoverArguments.TORN + ".");
             return REJECTED;
@@ -161,6 +202,16 @@ public final class LocalFailover {
                                 .offsets()
                                 .stream())
                 .anyMatch(limit -> limit != Response.CleanerLimits.NONE);
+    }
+
+    /** A journal that waits for its permissions has placed no limits. A partition that is not reported counts as transactional. */
+    private boolean mayHaveTransactions(FencedPartitions fenced) {
+        Set<TopicPartition> partitions = fenced.led().keySet().stream()
+                .map(partition ->
+                        new TopicPartition(partition.topic(), partition.id().partition()))
+                .collect(Collectors.toSet());
+        Map<TopicPartition, Boolean> reported = partitions.isEmpty() ? Map.of() : leader.transactional(partitions);
+        return partitions.stream().anyMatch(partition -> reported.getOrDefault(partition, true));
     }
 
     /** Works in rounds, so that a partition that cannot open keeps no other one fenced. */

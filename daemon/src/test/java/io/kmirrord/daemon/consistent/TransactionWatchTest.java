@@ -107,6 +107,24 @@ class TransactionWatchTest {
     }
 
     @Test
+    void aTopicIsStoredAsPlainOnceItsLeadersHaveRespondedAndUntilATransactionUsesIt() {
+        producers.remove(B);
+        ends.put(new TopicPartition("c", 0), 0L);
+        watch.run();
+        assertThat(stored().plain()).containsExactlyInAnyOrder("a", "c");
+        assertThat(stored().sets()).isEmpty();
+        int writes = topic.writes().size();
+        watch.run();
+        assertThat(topic.writes()).hasSize(writes);
+        ends.put(A, 6L);
+        producers.put(A, true);
+        uses.linked(List.of(List.of("c")));
+        watch.run();
+        assertThat(stored().plain()).isEmpty();
+        assertThat(stored().sets()).containsExactly(List.of("a"), List.of("c"));
+    }
+
+    @Test
     void aTransactionalBatchOutlastsItsProducerAndTheCoordinator() {
         producers.put(A, true);
         watch.run();

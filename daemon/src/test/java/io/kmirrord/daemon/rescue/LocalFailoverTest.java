@@ -25,6 +25,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +42,7 @@ final class LocalFailoverTest {
 
     private final FakeBridge fake = new FakeBridge();
     private final List<String> lines = new ArrayList<>();
+    private Map<TopicPartition, Boolean> transactional = Map.of(new TopicPartition("orders", 0), false);
 
     /** Reports both partitions as soon as they are watched. The local broker leads only orders-0. */
     private record Watched(FakeBridge fake) implements BridgeClient {
@@ -85,7 +90,8 @@ final class LocalFailoverTest {
         FailoverArguments arguments = FailoverArguments.parse(List.of(commandLine.split(" ", -1)));
         FenceStop stop =
                 new FenceStop(fake, new ControllerCalls(fake, new Backoff(Duration.ofMillis(1), Duration.ofMillis(2))));
-        return new LocalFailover(arguments, new Watched(fake), stop, Duration.ofMillis(300), lines::add)
+        return new LocalFailover(
+                        arguments, new Watched(fake), stop, _ -> transactional, Duration.ofMillis(300), lines::add)
                 .run(Path.of("/run/bridge.sock"));
     }
 
@@ -116,6 +122,30 @@ final class LocalFailoverTest {
         requireNoChange();
         run("--failover west --accept TORN_TRANSACTIONS --yes f");
         assertThat(fake.requests(Request.AdvanceFence.class)).isNotEmpty();
+    }
+
+    @Test
+    void withoutAJournalTransactionsNeedTheConsentAndSoDoesAnUnreportedPartition() throws SettingsException {
+        transactional = Map.of(new TopicPartition("orders", 0), true);
+        assertThat(run("--failover west --yes f")).isEqualTo(LocalFailover.REJECTED);
+        transactional = Map.of();
+        assertThat(run("--failover west --yes f")).isEqualTo(LocalFailover.REJECTED);
+        assertThat(lines).hasSize(2).allMatch(line -> line.contains("--accept TORN_TRANSACTIONS"));
+        requireNoChange();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, true", "-1, false"})
+    void aBridgeOfThePreviousReleaseCanReadTheMarkUnlessTheLogHasNoTimestamps(long timestampMs, boolean readable)
+            throws SettingsException {
+        fake.log(ORDERS).leaderEpoch(1 << 20);
+        fake.log(ORDERS).end(1);
+        MemoryRecords last = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(timestampMs, new byte[1]));
+        fake.rule(request -> request instanceof Request.Read ? new Response.Records(1, 1, last.buffer()) : null);
+        run("--failover west --yes f");
+        assertThat(fake.requests(Request.MarkGap.class))
+                .isNotEmpty()
+                .allMatch(marks -> marks.withMaxTimestamp() == readable);
     }
 
     @Test

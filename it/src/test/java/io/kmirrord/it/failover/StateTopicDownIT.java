@@ -21,7 +21,6 @@ import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.DaemonProcess;
 import io.kmirrord.testkit.mirror.Release;
 import io.kmirrord.testkit.process.Poll;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -122,6 +121,9 @@ class StateTopicDownIT {
                         .err())
                 .contains("KM4003", "`kmirrord --failover " + MIRROR + " --topics orders --yes ")
                 .doesNotContain("Exception");
+        ToolRun rejected = failOverOn(fixture.actingDaemon(new TopicPartition("orders", 0)), "orders", false);
+        assertThat(rejected.exitCode()).as("%s", rejected).isEqualTo(3);
+        assertThat(rejected.out()).contains("--accept TORN_TRANSACTIONS").doesNotContain("cannot be queried");
         openOnEveryHost("orders");
         try (Producer<String, String> client =
                 Clients.idempotent(fixture.destination().bootstrapServers())) {
@@ -241,23 +243,21 @@ class StateTopicDownIT {
         return leaders.size() == TOPICS.size() * PARTITIONS && ids.containsAll(leaders);
     }
 
+    private static ToolRun failOverOn(DaemonProcess daemon, String topic, boolean torn) throws Exception {
+        List<String> arguments =
+                new ArrayList<>(List.of(DaemonProcess.MAIN_CLASS, "--failover", MIRROR, "--topics", topic, "--yes"));
+        arguments.addAll(torn ? List.of("--accept", "TORN_TRANSACTIONS") : List.of());
+        arguments.add(
+                daemon.logFile().resolveSibling(daemon.name() + ".properties").toString());
+        return ToolRun.main(Release.present().classPath(), "", arguments.toArray(String[]::new));
+    }
+
     private static void failOverOnEveryHost(String topic) throws Exception {
         List<ToolRun> runs = new ArrayList<>();
         List<DaemonProcess> hosts = daemons();
         // A second round, as in the runbook: a preferred leader election can move a partition to a host that was done.
         for (int turn = 0; turn < 2 * hosts.size() && runs.stream().noneMatch(run -> run.exitCode() == 0); turn++) {
-            DaemonProcess daemon = hosts.get(turn % hosts.size());
-            Path file = daemon.logFile().resolveSibling(daemon.name() + ".properties");
-            runs.add(ToolRun.main(
-                    Release.present().classPath(),
-                    "",
-                    DaemonProcess.MAIN_CLASS,
-                    "--failover",
-                    MIRROR,
-                    "--topics",
-                    topic,
-                    "--yes",
-                    file.toString()));
+            runs.add(failOverOn(hosts.get(turn % hosts.size()), topic, TOPICS.contains(topic)));
         }
         assertThat(runs)
                 .allSatisfy(run -> assertThat(run.exitCode()).as("%s", run).isIn(0, 7));

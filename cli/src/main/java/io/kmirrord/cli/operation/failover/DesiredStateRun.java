@@ -89,30 +89,18 @@ public record DesiredStateRun(
                 verb.stops() && change.dryRun() ? check(destination).deleted() : Set.of();
         ChangeReport report =
                 carried.run(destination, view -> sized.withDeleted(deleted).decide(view, agreed));
-        Optional<SetsReport> preview = preview(destination, sized, consent);
+        Optional<SetsReport> preview = setsRun(destination, sized, consent).preview(change.timeout());
         return withNext(preview.isPresent() ? preview.get().addTo(report) : report, destination, sets, preview);
     }
 
     private SetSelection sets(Destination destination) {
-        if (!verb.stops()) {
-            return SetSelection.NONE;
-        }
-        SetSelection sets = SetsRun.select(call, destination, verb, patterns, choices.accepted());
-        return verb == DesiredStateVerb.STOP && !sets.rewound().isEmpty()
-                ? sets.withoutDeleted(check(destination).deleted())
-                : sets;
+        return verb.stops() ? SetsRun.select(call, destination, verb, patterns, choices.accepted()) : SetSelection.NONE;
     }
 
     private SetsRun setsRun(Destination destination, DesiredStatePlan plan, Consent consent) {
         String command = "mirrorctl " + verb + " " + new MoveTarget(call.mirror(), patterns).arguments() + gap.option()
                 + (consent.yes() ? " --yes" : "");
         return new SetsRun(call, destination, plan, choices, command);
-    }
-
-    private Optional<SetsReport> preview(Destination destination, DesiredStatePlan plan, Consent consent) {
-        return plan.sets().rewound().isEmpty()
-                ? Optional.empty()
-                : Optional.of(setsRun(destination, plan, consent).preview(change.timeout()));
     }
 
     private ChangeReport withNext(
@@ -212,7 +200,11 @@ public record DesiredStateRun(
                                         .filter(name -> !deleted.contains(name))
                                         .toList(),
                                 Figure.of(StopDetails.loss(known)))
-                        + preview(destination, planned, consent).map(SetsReport::preview).orElse(List.of()).stream()
+                        + setsRun(destination, planned, consent)
+                                .preview(change.timeout())
+                                .map(SetsReport::preview)
+                                .orElse(List.of())
+                                .stream()
                                 .map(text -> System.lineSeparator() + text)
                                 .collect(Collectors.joining())
                         + warnings.stream()

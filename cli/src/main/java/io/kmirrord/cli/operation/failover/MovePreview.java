@@ -74,15 +74,8 @@ public record MovePreview(Invocation call, DesiredStateVerb verb) {
         MoveTarget target = new MoveTarget(call.mirror(), patterns);
         SetSelection sets = SetsRun.select(call, destination, verb, patterns, accepted);
         DesiredStatePlan plan = new DesiredStatePlan(verb, call.mirror(), patterns).with(sets);
-        return sets.rewound().isEmpty()
-                ? Optional.empty()
-                : Optional.of(new SetsRun(
-                                call,
-                                destination,
-                                plan,
-                                SetChoices.NONE,
-                                "mirrorctl " + verb + " " + target.arguments())
-                        .preview(SURVEY_TIMEOUT));
+        return new SetsRun(call, destination, plan, SetChoices.NONE, "mirrorctl " + verb + " " + target.arguments())
+                .preview(SURVEY_TIMEOUT);
     }
 
     private static List<String> warnings(PromotionOutlook promotion) {

@@ -6,7 +6,9 @@ import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.operation.Change;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.LiveSource;
+import io.kmirrord.cli.operation.MoveCheck;
 import io.kmirrord.cli.operation.Requests;
+import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.plan.ConsistentPlan;
 import io.kmirrord.cli.plan.DesiredStatePlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
@@ -24,6 +26,7 @@ import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.SetsReport;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.codec.SetsOutcome;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
@@ -46,7 +49,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * Has the coordinator rewind the sets of a stop or failover, each on its own. For one thread; blocks.
@@ -68,21 +71,39 @@ record SetsRun(Invocation call, Destination destination, DesiredStatePlan plan, 
             DesiredStateVerb verb,
             TopicPatterns patterns,
             Set<String> accepted) {
-        Function<Set<String>, SetSelection> selection = reported -> destination.readToEnd(view -> SetSelection.of(
-                view,
-                verb,
-                new MoveTarget(call.mirror(), patterns),
-                accepted,
-                reported,
-                call.clock().millis()));
-        SetSelection stored = selection.apply(Set.of());
-        Set<String> reported =
-                stored.unlisted().isEmpty() ? Set.of() : destination.lookup().transactional(stored.unlisted());
-        return reported.isEmpty() ? stored : selection.apply(reported);
+        Function<Map<TopicPartition, Boolean>, SetSelection> selection =
+                reported -> destination.readToEnd(view -> SetSelection.of(
+                        view,
+                        verb,
+                        new MoveTarget(call.mirror(), patterns),
+                        accepted,
+                        reported,
+                        call.clock().millis()));
+        SetSelection stored = selection.apply(Map.of());
+        SetSelection sets = stored.unlisted().isEmpty()
+                ? stored
+                : selection.apply(destination.lookup().transactional(stored.unlisted()));
+        // A deleted topic has no leader either, and a stop is the step that repairs it.
+        return !sets.unknown().isEmpty()
+                        || (verb == DesiredStateVerb.STOP && !sets.rewound().isEmpty())
+                ? sets.withoutDeleted(
+                        new MoveCheck(
+                                        call,
+                                        destination,
+                                        call.mirror(),
+                                        Move.FAILOVER,
+                                        Snapshot.wanted(patterns),
+                                        Set.of())
+                                .deleted(),
+                        verb)
+                : sets;
     }
 
-    /** Returns what the command would do with the sets, and changes nothing. */
-    SetsReport preview(Duration timeout) {
+    /** Returns what the command would do with the sets, and changes nothing; empty if it rewinds no topic. */
+    Optional<SetsReport> preview(Duration timeout) {
+        if (sets().rewound().isEmpty()) {
+            return Optional.empty();
+        }
         Duration limit = Collections.min(List.of(timeout, MovePreview.SURVEY_TIMEOUT));
         SetsOutcome outcome = withoutRequest()
                 .orElseGet(() -> read(
@@ -100,7 +121,7 @@ record SetsRun(Invocation call, Destination destination, DesiredStatePlan plan, 
                 .filter(topic ->
                         !sets().unfinished().contains(topic) && (outcome.point() == null || listed.contains(topic)))
                 .toList();
-        return report(outcome, required(left), optional(left));
+        return Optional.of(report(outcome, required(left), optional(left)));
     }
 
     /** Opens the topics outside every set, and then waits for the coordinator. The operator's timeout covers both. */
@@ -117,10 +138,9 @@ record SetsRun(Invocation call, Destination destination, DesiredStatePlan plan, 
         List<String> closed = required(running);
         List<String> freed = optional(running);
         destination.write(destination.read(view -> settling(view, change.stamp(), freed, closed)));
-        Supplier<SetsReport> sets = () -> report(
-                outcome,
-                Stream.concat(closed.stream(), unopened().stream()).sorted().toList(),
-                freed);
+        SetsReport decided = report(outcome, closed, freed);
+        // A rewind can still finish while the command waits for the partitions.
+        Supplier<SetsReport> sets = () -> decided.closing(unopened());
         Change reviewed = change.reviewing(report -> withAbandoned(sets.get().addTo(report), freed));
         Set<String> skipped = Set.copyOf(closed);
         Plan served = new Plan(
@@ -133,7 +153,6 @@ record SetsRun(Invocation call, Destination destination, DesiredStatePlan plan, 
         if (!change.options().waits()) {
             return new Result(reviewed.review().apply(change.acknowledged(destination, served, Map.of())), sets.get());
         }
-        SetsReport decided = report(outcome, closed, freed);
         List<PartitionResult> settled = closed.stream()
                 .map(topic -> new PartitionResult(
                         topic,
@@ -247,7 +266,8 @@ record SetsRun(Invocation call, Destination destination, DesiredStatePlan plan, 
     }
 
     private SetsReport report(SetsOutcome outcome, List<String> closed, List<String> unordered) {
-        return new SetsReport(outcome, closed, unordered, command, choices, call.daemonsNowMs(destination));
+        return new SetsReport(
+                outcome, closed, unordered, sets().unknown(), command, choices, call.daemonsNowMs(destination));
     }
 
     private List<String> rewound(Map<String, DesiredTopic> now, Predicate<DesiredTopic> wanted) {
