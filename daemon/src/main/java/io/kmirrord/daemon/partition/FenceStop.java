@@ -77,7 +77,7 @@ public final class FenceStop {
         boolean untimed = endsWithoutTimestamp(partition, log);
         // A bridge of 0.7.0 reads the time of the stop from the mark's max timestamp, so only a log without timestamps
         // goes without it.
-        BridgeEffects marks = new BridgeEffects(bridge, () -> untimed);
+        BridgeEffects marks = new BridgeEffects(bridge, () -> untimed, _ -> {});
         local.abortOpen(partition, new Effect.AbortOpen(id)).join();
         // Never omitted: the settings and the daemons' versions are in the state topic.
         long gap = offsetGap.orElseGet(() -> isExempt(partition, log) ? 0 : OffsetGaps.UNKNOWN_RATE);

@@ -27,7 +27,13 @@ record Applications(Counting counting, Bank bank) implements AutoCloseable {
     /** Restarts the applications with an empty state directory, gives them more input, and checks their complete results. */
     static List<Verdict> restartAndCheck(
             KafkaCluster cluster, ClusterOffsets offsets, Names names, Path dir, long seed) {
-        try (Applications second = run(cluster, names, SECOND_RUN, dir, false)) {
+        return restartAndCheck(cluster, offsets, names, SECOND_RUN, dir, seed);
+    }
+
+    /** As the other overload, for a run with its own name. */
+    static List<Verdict> restartAndCheck(
+            KafkaCluster cluster, ClusterOffsets offsets, Names names, String run, Path dir, long seed) {
+        try (Applications second = run(cluster, names, run, dir, false)) {
             second.feed(seed);
             second.await(
                     "more input was sent",
@@ -41,7 +47,7 @@ record Applications(Counting counting, Bank bank) implements AutoCloseable {
         }
     }
 
-    private static Applications run(KafkaCluster cluster, Names names, String run, Path dir, boolean eagerCompaction) {
+    static Applications run(KafkaCluster cluster, Names names, String run, Path dir, boolean eagerCompaction) {
         Path stateDir = dir.resolve(names.mirror() + "-state-" + run);
         return new Applications(
                 new Counting(cluster, names, run, stateDir, eagerCompaction), new Bank(cluster, names, run));

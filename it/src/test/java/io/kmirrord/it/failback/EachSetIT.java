@@ -62,10 +62,10 @@ final class EachSetIT {
                 "west create east --source east --topics clicks,debits,credits,stock --set replication.factor=3");
         sites.run(ExitCode.OK, "west start east");
         standby.cluster().node(3).stop();
-        awaitRecoveryPoint(sites, Instant.now());
+        awaitRecoveryPoint(sites, "east", Instant.now());
         // Transactions that the journal has recorded show which topics belong together.
         commit(source, "bank", "second", DEBITS, CREDITS);
-        awaitRecoveryPoint(sites, Instant.now());
+        awaitRecoveryPoint(sites, "east", Instant.now());
 
         sites.run(ExitCode.OK, "west pause east --topics credits");
         commit(source, "bank", "torn", DEBITS, CREDITS);
@@ -105,16 +105,16 @@ final class EachSetIT {
         assertThat(committedUpTo(standby, STOCK, "new")).containsExactly("first", "new");
     }
 
-    private static void awaitRecoveryPoint(UnevenSites sites, Instant after) {
+    static void awaitRecoveryPoint(UnevenSites sites, String mirror, Instant after) {
         eventually(() -> {
-            JsonNode plan = new ObjectMapper().readTree(sites.run(ExitCode.OK, "west plan failover east -o json"));
+            JsonNode plan =
+                    new ObjectMapper().readTree(sites.run(ExitCode.OK, "west plan failover " + mirror + " -o json"));
             assertThat(plan.hasNonNull("left")).as("%s", plan).isFalse();
             assertThat(plan.at("/recoveryPoint/atMs").asLong()).as("%s", plan).isGreaterThan(after.toEpochMilli());
         });
     }
 
-    private static void commit(Site site, String transactionalId, String key, TopicPartition... partitions)
-            throws Exception {
+    static void commit(Site site, String transactionalId, String key, TopicPartition... partitions) throws Exception {
         try (Producer<String, String> producer =
                 Clients.transactional(site.cluster().bootstrapServers(), transactionalId)) {
             producer.beginTransaction();
@@ -129,7 +129,7 @@ final class EachSetIT {
         }
     }
 
-    private static void commitOffset(Site site, String group, TopicPartition partition, long offset) throws Exception {
+    static void commitOffset(Site site, String group, TopicPartition partition, long offset) throws Exception {
         site.offsets()
                 .admin()
                 .alterConsumerGroupOffsets(group, Map.of(partition, new OffsetAndMetadata(offset)))
@@ -137,7 +137,7 @@ final class EachSetIT {
                 .get();
     }
 
-    private static long offset(Site site, String group, TopicPartition partition) throws Exception {
+    static long offset(Site site, String group, TopicPartition partition) throws Exception {
         OffsetAndMetadata found = site.offsets()
                 .admin()
                 .listConsumerGroupOffsets(group)
@@ -147,7 +147,7 @@ final class EachSetIT {
         return found == null ? -1 : found.offset();
     }
 
-    private static KafkaConsumer<String, String> consumer(Site site, Map<String, Object> settings) {
+    static KafkaConsumer<String, String> consumer(Site site, Map<String, Object> settings) {
         Map<String, Object> configs = new HashMap<>(site.cluster().client());
         configs.putAll(settings);
         configs.putAll(Map.of(
@@ -155,7 +155,7 @@ final class EachSetIT {
         return new KafkaConsumer<>(configs, new StringDeserializer(), new StringDeserializer());
     }
 
-    private static List<String> committedUpTo(Site site, TopicPartition partition, String lastKey) {
+    static List<String> committedUpTo(Site site, TopicPartition partition, String lastKey) {
         List<String> keys = new ArrayList<>();
         try (KafkaConsumer<String, String> consumer = consumer(site, Map.of())) {
             consumer.assign(List.of(partition));

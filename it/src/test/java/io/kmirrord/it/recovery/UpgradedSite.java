@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.Bridges;
@@ -42,7 +43,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
  * operator of that release had: testkit's {@code Daemons} allows every source address, which would hide a rejected one. Not
  * thread-safe.
  */
-final class UpgradedSite implements AutoCloseable {
+public final class UpgradedSite implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofMinutes(3);
 
     /** For {@code --cluster}. The sources have the names of their profiles. */
@@ -66,11 +67,21 @@ final class UpgradedSite implements AutoCloseable {
 
     UpgradedSite(Clusters clusters, String name, Release former, Map<String, Map<String, String>> profiles, int brokers)
             throws IOException {
+        this(clusters, name, former, profiles, KafkaCluster.builder().brokers(brokers));
+    }
+
+    public UpgradedSite(
+            Clusters clusters,
+            String name,
+            Release former,
+            Map<String, Map<String, String>> profiles,
+            KafkaClusterBuilder builder)
+            throws IOException {
         this.former = former;
         dir = Files.createDirectories(clusters.dir().resolve(name + "-files").toAbsolutePath());
         jar = Files.copy(former.bridge(), dir.resolve("storage-bridge.jar"));
         Bridges bridges = new Bridges(jar, clusters.socketDir(), Map.of());
-        cluster = clusters.start(name, bridges.installIn(KafkaCluster.builder().brokers(brokers)));
+        cluster = clusters.start(name, bridges.installIn(builder));
         ProfileFiles files = new ProfileFiles(dir.resolve("sources"));
         profiles.forEach(files::write);
         List<String> named = new ArrayList<>(List.of(NAME + ".bootstrap.servers=" + cluster.bootstrapServers()));
@@ -93,7 +104,7 @@ final class UpgradedSite implements AutoCloseable {
         }
     }
 
-    KafkaCluster cluster() {
+    public KafkaCluster cluster() {
         return cluster;
     }
 
@@ -102,7 +113,7 @@ final class UpgradedSite implements AutoCloseable {
     }
 
     /** Returns the source profile with which another site mirrors this one. */
-    Map<String, String> profile() {
+    public Map<String, String> profile() {
         return Map.of("bootstrap.servers", cluster.bootstrapServers());
     }
 
@@ -138,7 +149,7 @@ final class UpgradedSite implements AutoCloseable {
      *
      * @return stdout and stderr of all attempts
      */
-    String formerMirrorctl(String... arguments) throws IOException {
+    public String formerMirrorctl(String... arguments) throws IOException {
         List<String> line = new ArrayList<>(List.of(arguments));
         if (!line.contains("--cluster")) {
             line.addAll(List.of("--bootstrap-server", cluster.bootstrapServers()));
@@ -160,7 +171,7 @@ final class UpgradedSite implements AutoCloseable {
     }
 
     /** Replaces the jar as a package does, then restarts the brokers one by one. */
-    void upgradeBridges() throws IOException {
+    public void upgradeBridges() throws IOException {
         Path next = Files.copy(Release.present().bridge(), jar.resolveSibling("storage-bridge.new"));
         Files.move(next, jar, StandardCopyOption.ATOMIC_MOVE);
         for (KafkaNode node : cluster.brokers()) {
@@ -188,13 +199,19 @@ final class UpgradedSite implements AutoCloseable {
     }
 
     /** Restarts the daemon of a node on this build, with the same settings. */
-    void restartDaemon(int node) {
+    public void restartDaemon(int node) {
         assertThat(daemons.get(node)).matches(DaemonProcess::stop, "stops on SIGTERM");
         startDaemon(node, Release.present());
     }
 
+    /** Shuts down a broker and its daemon. */
+    public void stopHost(int node) {
+        assertThat(daemons.get(node)).matches(DaemonProcess::stop, "stops on SIGTERM");
+        assertThat(cluster.node(node).stop()).isTrue();
+    }
+
     /** Waits until {@code /readyz} of a node's daemon responds with 200 and a text; returns the page. */
-    String awaitReady(int node, String text) {
+    public String awaitReady(int node, String text) {
         URI page = URI.create("http://" + settings.getOrDefault(node, Map.of()).get("http.listen") + "/readyz");
         StringBuilder last = new StringBuilder();
         boolean ready = Poll.until(PATIENCE, () -> {
@@ -214,7 +231,7 @@ final class UpgradedSite implements AutoCloseable {
         return last.toString();
     }
 
-    String logs() {
+    public String logs() {
         return daemons.values().stream()
                 .map(daemon -> "== " + daemon.name() + "\n" + daemon.logTail(25))
                 .collect(Collectors.joining("\n"));

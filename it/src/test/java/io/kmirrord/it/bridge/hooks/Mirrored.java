@@ -29,6 +29,9 @@ final class Mirrored {
     final UUID id;
     private final TopicIdPartition partition;
 
+    /** Whether the appended records have timestamps. */
+    boolean timestamps = true;
+
     Mirrored(BridgeCluster cluster, String name, UUID id) {
         this.cluster = cluster;
         this.name = name;
@@ -84,9 +87,11 @@ final class Mirrored {
                 () -> describe(leader).highWatermark() >= awaited);
     }
 
-    private static SimpleRecord[] records(int sequence) {
+    private SimpleRecord[] records(int sequence) {
         SimpleRecord record = new SimpleRecord(
-                System.currentTimeMillis(), null, ("mirrored " + sequence).getBytes(StandardCharsets.UTF_8));
+                timestamps ? System.currentTimeMillis() : -1,
+                null,
+                ("mirrored " + sequence).getBytes(StandardCharsets.UTF_8));
         return new SimpleRecord[] {record, record, record};
     }
 
@@ -109,13 +114,18 @@ final class Mirrored {
 
     /** Stops as the daemon does: block, mark, open. Returns the offset of the mark. */
     long stop() throws Exception {
+        return stop(false);
+    }
+
+    /** As the other overload; see {@link Request.ResetMark}. */
+    long stop(boolean withMaxTimestamp) throws Exception {
         Fences.put(cluster, id, Fences.in(Phase.STOPPING));
         cluster.write(new Request.EnsureEpoch(REF, id, Map.of(0, BLOCK)));
         BridgeCluster.until("block epoch", () -> describe(leader()).leaderEpoch() >= BLOCK);
         int leader = leader();
         long mark = cluster.call(
                         leader,
-                        new Request.ResetMark(REF, partition, describe(leader).leaderEpoch()),
+                        new Request.ResetMark(REF, partition, describe(leader).leaderEpoch(), withMaxTimestamp),
                         Response.Marked.class)
                 .offset();
         awaitHighWatermark(mark + 1);

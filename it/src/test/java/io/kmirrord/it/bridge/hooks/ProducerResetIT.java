@@ -2,6 +2,7 @@
 package io.kmirrord.it.bridge.hooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.kmirrord.it.fixture.BridgeCluster;
 import io.kmirrord.it.fixture.Leaders;
@@ -9,8 +10,16 @@ import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +48,60 @@ final class ProducerResetIT {
     @DisplayName("Mirrored producers are forgotten on the other Kafka versions, too")
     void theResetAppliesOnTheOtherKafkaVersions(String version) throws Exception {
         forget(version);
+    }
+
+    @Test
+    void aMarkLeavesRetentionAloneAndResetsARebuiltReplica() throws Exception {
+        BridgeCluster cluster = BridgeCluster.start(
+                CLUSTERS,
+                "untimed",
+                KafkaCluster.builder()
+                        .brokers(3)
+                        .property("log.retention.check.interval.ms", "1000")
+                        .property("log.initial.task.delay.ms", "1000"));
+        Mirrored topic = Mirrored.create(cluster, "orders", 3);
+        // It gets the later mark, with the max timestamp of release 0.7.0, and so shows when the other would have
+        // expired.
+        Mirrored control = Mirrored.create(cluster, "control", 3);
+        for (Mirrored one : List.of(topic, control)) {
+            one.timestamps = false;
+            one.append(0, MIRRORED_PID, 0, 3, 6);
+        }
+        long first = topic.stop() + 1;
+        control.stop(true);
+
+        KafkaNode rebuilt = cluster.kafka().node(topic.leader() % 3 + 1);
+        assertThat(rebuilt.stop()).isTrue();
+        Utils.delete(rebuilt.logDirs().getFirst().resolve("orders-0").toFile());
+        rebuilt.start();
+        topic.awaitInSync(3);
+        new Leaders(cluster.admin()).moveTo(new TopicPartition(topic.name, 0), rebuilt.id());
+        assertThat(send(cluster, topic, MIRRORED_PID, 0, -1))
+                .as("not a retry of the mirrored batch")
+                .isEqualTo(stored(first));
+        assertThat(send(cluster, topic, MIRRORED_PID, 0, -1)).as("a retry").isEqualTo(stored(first));
+
+        AlterConfigOp retention = new AlterConfigOp(new ConfigEntry("retention.ms", "30000"), AlterConfigOp.OpType.SET);
+        for (Mirrored one : List.of(topic, control)) {
+            cluster.admin()
+                    .incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.TOPIC, one.name), List.of(retention)))
+                    .all()
+                    .get();
+        }
+        AtomicInteger sequence = new AtomicInteger();
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> {
+                    int next = sequence.getAndAdd(3);
+                    assertThat(send(cluster, topic, LOCAL_PID, next, -1).error())
+                            .isEqualTo(Errors.NONE);
+                    send(cluster, control, LOCAL_PID, next, -1);
+                    return control.describe(control.leader()).logStartOffset() > first;
+                });
+        assertThat(topic.describe(topic.leader()).logStartOffset()).isZero();
+        cluster.close();
+        cluster.kafka().close();
     }
 
     private static void forget(String version) throws Exception {
@@ -86,10 +149,15 @@ final class ProducerResetIT {
 
     /** Sends to the leader, and retries only while the leader does not know yet that it leads. */
     private static RawProducer.Answer send(BridgeCluster cluster, Mirrored topic, long producerId, int sequence) {
+        return send(cluster, topic, producerId, sequence, System.currentTimeMillis());
+    }
+
+    private static RawProducer.Answer send(
+            BridgeCluster cluster, Mirrored topic, long producerId, int sequence, long timestampMs) {
         RawProducer.Answer[] answer = new RawProducer.Answer[1];
         BridgeCluster.until("an answer of the leader", () -> {
             try (RawProducer producer =
-                    new RawProducer(cluster.kafka().node(topic.leader()).address())) {
+                    new RawProducer(cluster.kafka().node(topic.leader()).address(), timestampMs)) {
                 answer[0] = producer.send(topic.name, 0, producerId, (short) 0, sequence);
                 return answer[0].error() != Errors.NOT_LEADER_OR_FOLLOWER;
             }
