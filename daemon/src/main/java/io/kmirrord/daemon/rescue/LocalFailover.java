@@ -22,6 +22,7 @@ import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.statetopic.kafka.LeaderQuery;
 import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.kafka.RoutedClients;
+import io.kmirrord.statetopic.kafka.ScopedAdmin;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -44,7 +45,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
@@ -128,8 +128,8 @@ public final class LocalFailover {
     private static Map<TopicPartition, Boolean> query(
             DaemonConfig config, Set<TopicPartition> partitions, PrintStream out) {
         Map<String, Object> client = config.destination().client();
-        try (Admin admin = RoutedClients.admin(client)) {
-            Cluster cluster = new Cluster(admin, QUERY_TIMEOUT, KafkaException::new);
+        try (ScopedAdmin admin = new ScopedAdmin(RoutedClients.admin(client))) {
+            Cluster cluster = new Cluster(admin.client(), QUERY_TIMEOUT, KafkaException::new);
             return new LeaderQuery(client, TransactionQuery.RESOURCE)
                     .send(cluster.brokers(), partitions, QUERY_TIMEOUT);
         } catch (KafkaException e) {
