@@ -213,7 +213,7 @@ final class AdminTopics implements TopicLookup {
                         found.put(partition, new LogOffsets(start, end, first));
                     }
                 });
-        return found;
+        return TimeoutMarkers.without(client, found);
     }
 
     private Map<TopicPartition, Long> lookUp(
@@ -239,11 +239,6 @@ final class AdminTopics implements TopicLookup {
     @Override
     public Map<String, Map<String, String>> configs(Collection<String> topics) {
         return TopicConfigs.read(cluster.within(SHORT), topics, deniedConfigs);
-    }
-
-    @Override
-    public Map<String, Map<String, String>> ownConfigs(Collection<String> topics) {
-        return TopicConfigs.own(cluster.within(SHORT), topics, deniedConfigs);
     }
 
     private static DestinationTopic facts(TopicDescription topic) {

@@ -7,7 +7,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -20,16 +19,7 @@ final class TopicConfigs {
 
     /** See {@link TopicLookup#configs}. Adds the topics whose configs the caller may not read to {@code denied}. */
     static Map<String, Map<String, String>> read(Cluster cluster, Collection<String> topics, Set<String> denied) {
-        return read(cluster, topics, denied, entry -> true);
-    }
 
-    /** See {@link TopicLookup#ownConfigs}. */
-    static Map<String, Map<String, String>> own(Cluster cluster, Collection<String> topics, Set<String> denied) {
-        return read(cluster, topics, denied, entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG);
-    }
-
-    private static Map<String, Map<String, String>> read(
-            Cluster cluster, Collection<String> topics, Set<String> denied, Predicate<ConfigEntry> wanted) {
         Results<ConfigResource, Config> read = cluster.configs(topics.stream()
                 .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
                 .toList());
@@ -43,7 +33,7 @@ final class TopicConfigs {
                 .forEach((topic, config) -> found.put(
                         topic.name(),
                         config.entries().stream()
-                                .filter(entry -> entry.value() != null && wanted.test(entry))
+                                .filter(entry -> entry.value() != null)
                                 .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value))));
         return found;
     }

@@ -108,9 +108,6 @@ public interface TopicLookup extends AutoCloseable {
     /** Returns the effective configs by topic. Topics whose configs cannot be read are left out. Blocks for some seconds at most. */
     Map<String, Map<String, String>> configs(Collection<String> topics);
 
-    /** Like {@link #configs}, with only the configs that each topic sets itself. */
-    Map<String, Map<String, String>> ownConfigs(Collection<String> topics);
-
     @Override
     void close();
 }

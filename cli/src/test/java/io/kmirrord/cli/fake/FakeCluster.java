@@ -351,11 +351,6 @@ public final class FakeCluster {
         }
 
         @Override
-        public Map<String, Map<String, String>> ownConfigs(Collection<String> names) {
-            return configs(names);
-        }
-
-        @Override
         public Map<String, Integer> minInSync(Collection<String> names) {
             Map<String, Integer> found = new HashMap<>(minInSync);
             found.keySet().retainAll(names);

@@ -199,7 +199,7 @@ final class SecondDayIT {
         String plan = run(ExitCode.OK, "east plan failback west" + MOVED);
         assertThat(compactionConfigs(east)).as("no standby yet").containsEntry("min.cleanable.dirty.ratio", "1");
         run(ExitCode.OK, "east failback west --yes --active east --confirm-loss 5" + MOVED);
-        assertThat(plan).contains("--confirm-loss 5", "markers of transactions that timed out");
+        assertThat(plan).contains("--confirm-loss 5").doesNotContain("both clusters", "--active");
     }
 
     @Test
@@ -260,7 +260,7 @@ final class SecondDayIT {
     @Test
     @Order(7)
     void retiringAStandbyMovesNoClient() throws Exception {
-        run(ExitCode.OK, "east stop oauth --yes");
+        assertThat(run(ExitCode.OK, "east stop oauth --yes")).contains("keep the applications on the source");
         assertThat(DaemonPages.read(east.daemons().beside(1), "/active/oauth")).contains("mixed");
         assertThat(run(ExitCode.OK, "east delete oauth --dry-run")).doesNotContain("load balancer");
 

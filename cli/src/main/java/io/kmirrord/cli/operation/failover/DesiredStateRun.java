@@ -112,8 +112,8 @@ public record DesiredStateRun(
         ChangeReport next = switch (verb) {
             case FAILOVER -> report.opening(MOVE + first);
             case STOP ->
-                report.opening("if the applications are to use this cluster, move them, and keep the source closed"
-                        + (sets.tears() ? "" : first));
+                report.opening(
+                        "keep the applications on the source; a stop moves no client" + (sets.tears() ? "" : first));
             case DRILL -> drilled(report, destination, new MoveTarget(call.mirror(), patterns));
             default -> report;
         };
