@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** Reads the properties files of Kafka's clients. Stateless; blocks. */
 public final class ClientFiles {
-    private static final Pattern KEYTAB = Pattern.compile("(?<=keyTab=\")[^\"]+");
+    private static final Pattern KEY_OPTION = Pattern.compile("(?<=keyTab=\"|keystore[.]location=\")[^\"]+");
 
     private ClientFiles() {}
 
@@ -40,7 +40,8 @@ public final class ClientFiles {
                 (_, path) -> copy(file, path).map(Path::toString).orElse(path));
         values.computeIfPresent(
                 "sasl.jaas.config",
-                (_, jaas) -> KEYTAB.matcher(jaas)
+                (_, jaas) -> KEY_OPTION
+                        .matcher(jaas)
                         .replaceAll(path -> Matcher.quoteReplacement(
                                 copy(file, path.group()).map(Path::toString).orElse(path.group()))));
         values.computeIfPresent(

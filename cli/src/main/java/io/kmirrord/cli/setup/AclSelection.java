@@ -34,12 +34,6 @@ record AclSelection(boolean enabled, List<String> notes) {
                 || (!chosen.mirror().acls().enabled() && chosen.settings().containsKey(Site.ACL_SYNC))) {
             return NONE;
         }
-        if (chosen.mirror().topicNames().hasPrefix()) {
-            return new AclSelection(
-                    false,
-                    List.of("The applications' ACLs are not synced, because the topics have other names on "
-                            + destination.name() + ". Create them on that cluster."));
-        }
         ApplicationAcls selection = new ApplicationAcls(destination.stateTopic(), destination.progressTopic());
         List<String> leftOut = selection
                 .among(

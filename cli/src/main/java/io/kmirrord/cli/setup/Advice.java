@@ -16,11 +16,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists the points that a reviewer must know, and the steps that remain. Reads only whether the supplied credentials exist. */
-record Advice(Site site, Layout layout, Passwords passwords, Map<String, NodeSettings> nodes) {
+record Advice(
+        Site site, Layout layout, Passwords passwords, Map<String, NodeSettings> nodes, Map<String, Path> adminFiles) {
     List<String> notes() {
         List<String> notes = new ArrayList<>();
         SetupOptions options = site.options();
@@ -137,27 +139,17 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, NodeSet
         }
     }
 
-    /**
-     * Returns all steps.
-     *
-     * @param adminFiles the administrators' client files by cluster, as words of a command
-     */
-    List<Step> steps(Map<String, String> adminFiles) {
-        List<Step> steps = preparation(adminFiles, site.clusters());
+    List<Step> steps() {
+        List<Step> steps = preparation(_ -> true);
         site.installed().forEach(cluster -> steps.add(installation(cluster)));
         steps.addAll(mirrorSteps());
         return steps;
     }
 
     /** Returns only the steps that the changes of a rerun need. */
-    List<Step> steps(Map<String, String> adminFiles, Rerun rerun) {
-        List<Step> steps = preparation(
-                adminFiles,
-                site.clusters().stream()
-                        .filter(cluster -> rerun.isRepeated()
-                                || rerun.changed(layout.out().resolve(cluster.name()))
-                                        .contains(GrantsScript.FILE))
-                        .toList());
+    List<Step> steps(Rerun rerun) {
+        List<Step> steps = preparation(cluster -> rerun.isRepeated()
+                || rerun.changed(layout.out().resolve(cluster.name())).contains(GrantsScript.FILE));
         site.installed().forEach(cluster -> update(cluster, rerun).ifPresent(steps::add));
         String mirrorctl = "mirrorctl --cluster " + site.destination().name() + " ";
         String mirror = site.source().name();
@@ -216,17 +208,19 @@ record Advice(Site site, Layout layout, Passwords passwords, Map<String, NodeSet
                 + (secrets ? " and " + layout.secrets().resolve(cluster.name()) : "");
     }
 
-    /** @param granting the clusters whose scripts are to be run */
-    private List<Step> preparation(Map<String, String> adminFiles, List<ClusterFacts> granting) {
+    /** @param granting selects the clusters whose scripts are to be run */
+    private List<Step> preparation(Predicate<ClusterFacts> granting) {
         List<Step> steps = new ArrayList<>();
         List<String> missing = missingCredentials();
         if (!missing.isEmpty()) {
             steps.add(new Step("Supply these credentials, with mode 0600, and run setup again.", missing, List.of()));
         }
-        String[] scripts = granting.stream()
-                .filter(cluster -> new GrantsScript(site, cluster, layout).isNeeded())
+        String[] scripts = site.clusters().stream()
+                .filter(cluster -> granting.test(cluster) && new GrantsScript(site, cluster, layout).isNeeded())
                 .map(cluster -> "sh " + layout.word(cluster.name() + "/" + GrantsScript.FILE) + " "
-                        + adminFiles.getOrDefault(cluster.name(), "ADMIN_CLIENT_FILE"))
+                        + Commands.word(adminFiles
+                                .getOrDefault(cluster.name(), Path.of("ADMIN_CLIENT_FILE"))
+                                .toString()))
                 .toArray(String[]::new);
         if (scripts.length > 0) {
             steps.add(step("Review and run the scripts that create the users and ACLs.", scripts));

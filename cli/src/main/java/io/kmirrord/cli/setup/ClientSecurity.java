@@ -36,9 +36,11 @@ record ClientSecurity(
     static final String TOKEN_URL = SaslConfigs.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL;
     static final String AUDIENCE = "sasl.oauthbearer.audience";
     static final String EXTENSION = "sasl.oauthbearer.extension.";
-    static final String TOKEN_TRUST = "sasl.oauthbearer.token.endpoint.truststore.";
+    static final String TOKEN_TLS = "sasl.oauthbearer.token.endpoint.";
+    /** Present if the token endpoint gets a client certificate. Each account replaces the value. */
+    static final String TOKEN_KEY = TOKEN_TLS + "keystore.location";
     /** The token endpoint's trusted certificates as PEM text, which a profile has in a file. */
-    static final String TOKEN_AUTHORITIES = TOKEN_TRUST + "certificates";
+    static final String TOKEN_AUTHORITIES = TOKEN_TLS + "truststore.certificates";
 
     static final String OAUTH = "OAUTHBEARER";
     static final String KERBEROS = "GSSAPI";
@@ -121,6 +123,8 @@ record ClientSecurity(
                 shared.put(AUDIENCE, value.toString());
             } else if (endpoint && name.startsWith("ssl.truststore.")) {
                 trust.put(name, value.toString());
+            } else if (endpoint && name.matches("ssl[.]keystore[.](location|key)")) {
+                shared.put(TOKEN_KEY, name);
             }
         });
         shared.put(
@@ -161,6 +165,13 @@ record ClientSecurity(
 
     boolean isScram() {
         return mechanism.startsWith("SCRAM");
+    }
+
+    /** Returns the prefix of the TLS settings for each server to which a client presents its certificate. */
+    List<String> keyPrefixes() {
+        return Stream.of("ssl.", TOKEN_TLS)
+                .filter(prefix -> prefix.equals(TOKEN_TLS) ? shared.containsKey(TOKEN_KEY) : certificates)
+                .toList();
     }
 
     boolean authenticates() {

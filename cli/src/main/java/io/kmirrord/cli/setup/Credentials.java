@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -17,6 +18,7 @@ import java.util.TreeMap;
  */
 record Credentials(Account account, String dir, Passwords passwords) {
     private static final String MODULES = "org.apache.kafka.common.security.";
+    private static final String JAAS = "sasl.jaas.config";
     private static final String CLIENT_ID = "sasl.oauthbearer.client.credentials.client.id";
     private static final String CLIENT_SECRET = "sasl.oauthbearer.client.credentials.client.secret";
 
@@ -31,7 +33,7 @@ record Credentials(Account account, String dir, Passwords passwords) {
     static Map<String, String> supplied(Account account) {
         ClientSecurity security = account.cluster().security();
         Map<String, String> files = new LinkedHashMap<>();
-        if (security.certificates()) {
+        if (!security.keyPrefixes().isEmpty()) {
             files.put(
                     account.keyFile(),
                     "the PKCS#8 key and the certificate chain, or instead a key store with the extension .p12 or .jks,");
@@ -64,7 +66,7 @@ record Credentials(Account account, String dir, Passwords passwords) {
     }
 
     static boolean hasStorePassword(Account account) {
-        return account.cluster().security().certificates() && account.keyStore() != Account.KeyStoreType.PEM;
+        return !account.cluster().security().keyPrefixes().isEmpty() && account.keyStore() != Account.KeyStoreType.PEM;
     }
 
     /** Returns the keys in the file of passwords that the account uses, by the extension of the file in which a profile has each. */
@@ -77,7 +79,7 @@ record Credentials(Account account, String dir, Passwords passwords) {
             keys.put(STORE_PASSWORD, account.keyFile());
         }
         String ofKey = account.keyFile() + ".key";
-        if (security().certificates() && passwords.of(ofKey).isPresent()) {
+        if (!security().keyPrefixes().isEmpty() && passwords.of(ofKey).isPresent()) {
             keys.put(KEY_PASSWORD, ofKey);
         }
         return keys;
@@ -120,14 +122,14 @@ record Credentials(Account account, String dir, Passwords passwords) {
             properties.put("ssl.truststore.type", "PEM");
             properties.put("ssl.truststore.location", dir + "/" + authoritiesFile(account.cluster()));
         }
-        if (security().certificates()) {
-            properties.put("ssl.keystore.type", account.keyStore().name());
-            properties.put("ssl.keystore.location", dir + "/" + account.keyFile());
+        for (String prefix : security().keyPrefixes()) {
+            properties.put(prefix + "keystore.type", account.keyStore().name());
+            properties.put(prefix + "keystore.location", dir + "/" + account.keyFile());
         }
         if (!security().mechanism().isEmpty()) {
             properties.put("sasl.mechanism", security().mechanism());
         }
-        properties.putAll(new TreeMap<>(security().shared()));
+        new TreeMap<>(security().shared()).forEach(properties::putIfAbsent);
         return properties;
     }
 
@@ -139,7 +141,7 @@ record Credentials(Account account, String dir, Passwords passwords) {
         }
         if (security().mechanism().equals(ClientSecurity.KERBEROS)) {
             properties.put(
-                    "sasl.jaas.config",
+                    JAAS,
                     "com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true storeKey=true keyTab="
                             + Jaas.quoted(path(KEYTAB)) + " principal=" + Jaas.quoted(account.user()) + ";");
         } else if (security().mechanism().equals(ClientSecurity.OAUTH)) {
@@ -159,18 +161,17 @@ record Credentials(Account account, String dir, Passwords passwords) {
     /** Replaces the OAuth settings that only a profile has by their forms for Kafka's login handler. */
     private static void moveToJaas(Map<String, String> properties) {
         StringBuilder jaas = new StringBuilder(MODULES + "oauthbearer.OAuthBearerLoginModule required");
-        properties.forEach((key, value) -> {
-            if (key.startsWith(ClientSecurity.EXTENSION)) {
-                jaas.append(
-                        " extension_" + key.substring(ClientSecurity.EXTENSION.length()) + "=" + Jaas.quoted(value));
-            }
-        });
-        properties.keySet().removeIf(key -> key.startsWith(ClientSecurity.EXTENSION));
-        String authorities = properties.remove(ClientSecurity.TOKEN_AUTHORITIES);
-        if (authorities != null) {
-            jaas.append(" ssl.truststore.type=\"PEM\" ssl.truststore.certificates=" + Jaas.quoted(authorities));
+        if (properties.containsKey(ClientSecurity.TOKEN_AUTHORITIES)) {
+            jaas.append(" ssl.truststore.type=\"PEM\"");
         }
-        properties.put("sasl.jaas.config", jaas + ";");
+        for (String key : List.copyOf(properties.keySet())) {
+            String option =
+                    key.replace(ClientSecurity.EXTENSION, "extension_").replace(ClientSecurity.TOKEN_TLS, "ssl.");
+            if (!option.equals(key) && !key.equals(ClientSecurity.TOKEN_URL)) {
+                jaas.append(" " + option + "=" + Jaas.quoted(Objects.requireNonNull(properties.remove(key))));
+            }
+        }
+        properties.put(JAAS, jaas + ";");
         String audience = properties.remove(ClientSecurity.AUDIENCE);
         if (audience != null) {
             // The handler cannot add a parameter to the body of its request.
@@ -184,11 +185,19 @@ record Credentials(Account account, String dir, Passwords passwords) {
     /** Returns the properties of Kafka's clients that contain a password, as far as the passwords are known. */
     Map<String, String> secret() {
         Map<String, String> properties = new LinkedHashMap<>();
+        StringBuilder options = new StringBuilder();
         passwordKeys()
-                .forEach((use, key) -> passwords
-                        .of(key)
-                        .ifPresent(password ->
-                                properties.putAll(use.equals(PASSWORD) ? login(password) : Map.of(use, password))));
+                .forEach((use, key) -> passwords.of(key).ifPresent(password -> {
+                    properties.putAll(use.equals(PASSWORD) ? login(password) : Map.of(use, password));
+                    options.append(use.equals(PASSWORD) ? "" : " " + use + "=" + Jaas.quoted(password));
+                }));
+        if (!options.isEmpty() && security().shared().containsKey(ClientSecurity.TOKEN_KEY)) {
+            // Kafka rejects the password of a store that it is not given.
+            properties
+                    .keySet()
+                    .removeIf(key -> key.startsWith("ssl.") && !security().certificates());
+            properties.put(JAAS, client().getOrDefault(JAAS, "").replaceFirst(";$", "") + options + ";");
+        }
         return properties;
     }
 
@@ -198,7 +207,7 @@ record Credentials(Account account, String dir, Passwords passwords) {
         }
         String module = security().isScram() ? "scram.ScramLoginModule" : "plain.PlainLoginModule";
         return Map.of(
-                "sasl.jaas.config",
+                JAAS,
                 MODULES + module + " required username=" + Jaas.quoted(account.user()) + " password="
                         + Jaas.quoted(password) + ";");
     }
@@ -222,11 +231,14 @@ record Credentials(Account account, String dir, Passwords passwords) {
         }
         if (properties.remove(ClientSecurity.TOKEN_AUTHORITIES) != null) {
             properties.put(
-                    ClientSecurity.TOKEN_TRUST + "location", dir + "/" + tokenAuthoritiesFile(account.cluster()));
+                    ClientSecurity.TOKEN_TLS + "truststore.location",
+                    dir + "/" + tokenAuthoritiesFile(account.cluster()));
         }
-        passwordKeys().keySet().stream()
-                .filter(key -> !key.equals(PASSWORD))
-                .forEach(key -> properties.put(key + ".file", path(key)));
+        for (String prefix : security().keyPrefixes()) {
+            passwordKeys().keySet().stream()
+                    .filter(key -> !key.equals(PASSWORD))
+                    .forEach(key -> properties.put(key.replace("ssl.", prefix) + ".file", path(key)));
+        }
         if (!security().verifiesHosts()) {
             properties.put("unverified.hostnames.allowed", "true");
         }

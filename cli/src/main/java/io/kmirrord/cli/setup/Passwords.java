@@ -47,11 +47,14 @@ final class Passwords {
     }
 
     /**
-     * Adds an account, with a random password if it is new, and otherwise with an empty one for the operator to fill in.
+     * Adds an account, with a random password if it is new, and otherwise with an empty one for the operator to fill in, as for its key store.
      *
      * @throws io.kmirrord.cli.io.CliException SETUP_REJECTED if the user exists and its password is unknown
      */
     void add(Account account) {
+        if (Credentials.hasStorePassword(account) && !values.containsKey(account.keyFile())) {
+            append(account.keyFile(), "");
+        }
         ClusterFacts cluster = account.cluster();
         boolean listed = values.containsKey(account.passwordKey());
         if (!cluster.security().usesPassword() || of(account).isPresent() || (listed && !account.created())) {
@@ -67,15 +70,7 @@ final class Passwords {
         }
         byte[] random = new byte[RANDOM_BYTES];
         new SecureRandom().nextBytes(random);
-        String password = account.created() ? HexFormat.of().formatHex(random) : "";
-        append(account.passwordKey(), password);
-    }
-
-    /** Adds a line for the password of a key store that needs one, for the operator to fill in. */
-    void addKeyStore(Account account) {
-        if (Credentials.hasStorePassword(account) && !values.containsKey(account.keyFile())) {
-            append(account.keyFile(), "");
-        }
+        append(account.passwordKey(), account.created() ? HexFormat.of().formatHex(random) : "");
     }
 
     private void append(String key, String password) {

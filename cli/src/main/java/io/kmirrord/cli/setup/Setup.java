@@ -8,7 +8,6 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.Endpoint;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.GroupSettings;
 import io.kmirrord.statetopic.TopicPatterns;
 import io.kmirrord.statetopic.kafka.Login;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * Runs {@code mirrorctl setup}. For one thread; blocks.
@@ -73,14 +71,11 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
             Site site = Site.of(withOffsetGap(earlier), destination, source).withKeyStores(layout.secrets());
             Passwords passwords = Passwords.read(layout.secrets());
             site.accounts().forEach(passwords::add);
-            site.accounts().forEach(passwords::addKeyStore);
 
             Map<String, NodeSettings> nodes = NodeSettings.read(site, out);
-            Advice advice = new Advice(site, layout, passwords, nodes);
-            Map<String, String> words = new TreeMap<>();
-            adminFiles.forEach((cluster, file) -> words.put(cluster, Commands.word(file.toString())));
+            Advice advice = new Advice(site, layout, passwords, nodes, adminFiles);
             List<String> notes = advice.notes();
-            List<SetupReport.Step> steps = advice.steps(words);
+            List<SetupReport.Step> steps = advice.steps();
             SiteFiles files = new SiteFiles(site, layout, passwords, nodes);
             Map<String, String> reviewed = files.reviewed();
             reviewed.put(
@@ -99,7 +94,7 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
             written.addAll(out.write(reviewed));
             // Until the mirror exists, the steps of the earlier run can still be open.
             List<SetupReport.Step> needed = earlier.filter(_ -> destination.hasStateTopic())
-                    .map(mirror -> advice.steps(words, new Rerun(site, written, mirror)))
+                    .map(mirror -> advice.steps(new Rerun(site, written, mirror)))
                     .orElse(steps);
             return new SetupReport(layout.out().toString(), written, notes, needed);
         } catch (IOException e) {

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -69,18 +70,13 @@ record Site(
 
     /** Returns this site with the type of key store that the operator has supplied for each account. */
     Site withKeyStores(Path secrets) {
+        UnaryOperator<Account> supplied = account -> Stream.of(Account.KeyStoreType.values())
+                .map(account::with)
+                .filter(one -> Files.exists(secrets.resolve(folder(one) + one.keyFile())))
+                .findFirst()
+                .orElse(account);
         return new Site(
-                options,
-                destination,
-                source,
-                accounts.stream()
-                        .map(account -> Stream.of(Account.KeyStoreType.values())
-                                .map(account::with)
-                                .filter(one -> Files.exists(secrets.resolve(folder(one) + one.keyFile())))
-                                .findFirst()
-                                .orElse(account))
-                        .toList(),
-                acls);
+                options, destination, source, accounts.stream().map(supplied).toList(), acls);
     }
 
     List<ClusterFacts> clusters() {

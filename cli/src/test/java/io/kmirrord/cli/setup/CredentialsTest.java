@@ -5,11 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.setup.Account.KeyStoreType;
 import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.testkit.security.CertificateAuthority;
+import io.kmirrord.testkit.security.IssuedCertificate;
+import io.kmirrord.testkit.security.TokenAuthority;
+import io.kmirrord.testkit.security.TokenServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
+import org.apache.kafka.clients.ClientUtils;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.internals.LogContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +72,52 @@ final class CredentialsTest {
                 .contains("extension_pool=\"7\"", "ssl.truststore.certificates=\"-----BEGIN CERTIFICATE-----\\nAAAA");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"ssl.keystore.location='/admin.p12' ssl.keystore.password='admin'", "ssl.keystore.key='admin'"})
+    void aTokenEndpointGetsTheRolesOwnCertificate(String options) throws IOException {
+        Files.writeString(dir.resolve(Passwords.FILE), "east.mirror=s\neast-mirror.p12=outer\n");
+        Credentials credentials = credentials(
+                oauth("https://idp.example/token", options).account().cluster().security(), KeyStoreType.PKCS12);
+
+        assertThat(Credentials.supplied(credentials.account())).containsOnlyKeys("east-mirror.p12");
+        assertThat(credentials.profile())
+                .containsEntry("sasl.oauthbearer.token.endpoint.keystore.location", "/etc/east-mirror.p12")
+                .containsKey("sasl.oauthbearer.token.endpoint.keystore.password.file")
+                .doesNotContainKeys("ssl.keystore.location", "ssl.keystore.password.file");
+        assertThat(credentials.secret().get("sasl.jaas.config"))
+                .endsWith("ssl.keystore.location=\"/etc/east-mirror.p12\" ssl.keystore.password=\"outer\";");
+        assertThat(credentials.profile() + " " + credentials.client()).doesNotContain("outer", "admin");
+    }
+
+    @Test
+    void kafkasLoginHandlerPresentsThatCertificate() throws Exception {
+        CertificateAuthority provider = CertificateAuthority.create(dir.resolve("provider"));
+        IssuedCertificate key = provider.issue("both", "ip:127.0.0.1");
+        Files.copy(key.keyStore(), dir.resolve("east-mirror.p12"));
+        Files.writeString(
+                dir.resolve(Passwords.FILE), "east.mirror=s\neast-mirror.p12=" + CertificateAuthority.PASSWORD);
+        String allowed = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
+        try (TokenServer server =
+                TokenServer.start(TokenAuthority.create(dir.resolve("keys")), Map.of("mirror", "s"), key, provider)) {
+            String trust = " ssl.truststore.type='PEM' ssl.truststore.location='" + provider.trustPem() + "'";
+            Account account =
+                    oauth(server.url(), "ssl.keystore.key='admin'" + trust).account();
+            Credentials credentials =
+                    new Credentials(account.with(KeyStoreType.PKCS12), dir.toString(), Passwords.read(dir));
+            Map<String, Object> client = new HashMap<>(credentials.client());
+            client.putAll(credentials.secret());
+            client.put("bootstrap.servers", "127.0.0.1:1");
+            System.setProperty(allowed, server.url());
+
+            ClientUtils.createChannelBuilder(new AdminClientConfig(client), Time.SYSTEM, new LogContext())
+                    .close();
+            assertThat(server.issued()).isOne();
+        } finally {
+            System.clearProperty(allowed);
+        }
+    }
+
     @Test
     void theTokenUrlKeepsItsAudienceButNoCredential() throws IOException {
         assertThat(oauth("https://u:secret@idp.example/token?client_secret=s&audience=kafka#x", "")
@@ -90,7 +145,7 @@ final class CredentialsTest {
     void anAdditionChangesNoPasswordInAnotherEncoding() throws IOException {
         Path file = Files.writeString(dir.resolve(Passwords.FILE), "east.alice=pä", StandardCharsets.ISO_8859_1);
         Passwords passwords = Passwords.read(dir);
-        passwords.addKeyStore(credentials(new ClientSecurity("SSL", "", "", true, true, Map.of()), KeyStoreType.PKCS12)
+        passwords.add(credentials(new ClientSecurity("SSL", "", "", true, true, Map.of()), KeyStoreType.PKCS12)
                 .account());
         Files.writeString(file, passwords.text());
 

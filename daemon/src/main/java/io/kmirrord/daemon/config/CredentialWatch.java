@@ -20,6 +20,8 @@ public final class CredentialWatch {
     private static final Logger LOG = LoggerFactory.getLogger(CredentialWatch.class);
     /** The path and key of a config provider's variable. */
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{[^:}]*:([^:}\\x00]+):([^}\\x00]*)}");
+    /** A JAAS option with a store for the token endpoint. */
+    private static final Pattern STORE_OPTION = Pattern.compile("store[.]location=\"([^\"\\x00]+)\"");
 
     private final ConfigFile file;
     private final LiveCredentials credentials;
@@ -76,6 +78,7 @@ public final class CredentialWatch {
             if (key.endsWith("store.location") && value.toString().indexOf(0) < 0) {
                 files.add(Path.of(value.toString()));
             }
+            STORE_OPTION.matcher(value.toString()).results().forEach(option -> files.add(Path.of(option.group(1))));
             VARIABLE.matcher(value.toString()).results().forEach(variable -> {
                 Path path = Path.of(variable.group(1));
                 files.add(Files.isDirectory(path) ? path.resolve(variable.group(2)) : path);

@@ -8,6 +8,7 @@ import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.security.CertificateAuthority;
+import io.kmirrord.testkit.security.IssuedCertificate;
 import io.kmirrord.testkit.security.SecuredListeners;
 import io.kmirrord.testkit.security.SecuredListeners.Listener;
 import io.kmirrord.testkit.security.TokenServer;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** From less common client files that Kafka's tools accept, {@code mirrorctl setup} generates files with which every role connects. */
 @Tag("security")
@@ -96,27 +99,43 @@ final class SetupClientFilesIT {
         assertThat(setupAndConnect(client, passwords.toString())).contains("disable host name verification");
     }
 
-    @Test
-    void theTokenEndpointsOwnTrustStoreIsUsed() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theTokenEndpointHasItsOwnTrustStoreAndCanRequireCertificates(boolean mutual) throws Exception {
         CertificateAuthority provider = CertificateAuthority.create(dir.resolve("provider"));
         String allowed = System.getProperty(ALLOWED_URLS, "");
         try (TokenServer tokens = TokenServer.start(
-                listeners.tokens(), Map.of("mirror", "client-secret"), provider.issue("tokens", "ip:127.0.0.1"))) {
+                listeners.tokens(),
+                Map.of("mirror", "client-secret"),
+                provider.issue("tokens", "ip:127.0.0.1"),
+                mutual ? provider : null)) {
             String url = tokens.url() + "?audience=kafka";
             System.setProperty(ALLOWED_URLS, allowed + "," + url);
+            String options = " ssl.truststore.location=\"" + provider.trustStore() + "\" ssl.truststore.password="
+                    + CertificateAuthority.PASSWORD;
+            StringBuilder passwords = new StringBuilder("west.mirror=client-secret\n");
+            if (mutual) {
+                IssuedCertificate key = provider.issue("client");
+                options += " ssl.keystore.type=PEM ssl.keystore.location=\"" + key.pem() + "\"";
+                for (String file : List.of(
+                        "west/west-daemon.p12", "east/west-mirror.p12", "west-operator.pem", "west-recovery.p12")) {
+                    Path copy = dir.resolve("site-secrets").resolve(file);
+                    Files.createDirectories(copy.resolveSibling(""));
+                    Files.copy(file.endsWith(".pem") ? key.pem() : key.keyStore(), copy);
+                    passwords.append(copy.getFileName() + "=" + CertificateAuthority.PASSWORD + "\n");
+                }
+            }
             Map<String, Object> client = listeners.client(Listener.SASL_TLS, "OAUTHBEARER");
             client.putAll(Map.of(
                     "sasl.jaas.config",
                     MODULES + "oauthbearer.OAuthBearerLoginModule required clientId=mirror"
-                            + " clientSecret=\"client-secret\" extension_pool=\"7\" ssl.truststore.location=\""
-                            + provider.trustStore() + "\" ssl.truststore.password=" + CertificateAuthority.PASSWORD
-                            + ";",
+                            + " clientSecret=\"client-secret\" extension_pool=\"7\"" + options + ";",
                     "sasl.login.callback.handler.class",
                     MODULES + "oauthbearer.OAuthBearerLoginCallbackHandler",
                     "sasl.oauthbearer.token.endpoint.url",
                     url));
 
-            setupAndConnect(client, "west.mirror=client-secret");
+            setupAndConnect(client, passwords.toString());
             assertThat(dir.resolve("site/east/sources/west.properties"))
                     .content()
                     .contains("sasl.oauthbearer.extension.pool=7", url);

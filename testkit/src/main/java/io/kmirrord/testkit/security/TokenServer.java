@@ -4,6 +4,7 @@ package io.kmirrord.testkit.security;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,6 +25,9 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
 
 /** Token endpoint of an authorization server on loopback: issues tokens for client credentials. Thread-safe. */
 public final class TokenServer implements AutoCloseable {
@@ -71,13 +75,35 @@ public final class TokenServer implements AutoCloseable {
     public static TokenServer start(
             TokenAuthority authority, Map<String, String> secrets, IssuedCertificate certificate)
             throws IOException, GeneralSecurityException {
+        return start(authority, secrets, certificate, null);
+    }
+
+    /** Like the other overload, but accepts only the clients that have a certificate of an authority, unless that is null. */
+    public static TokenServer start(
+            TokenAuthority authority,
+            Map<String, String> secrets,
+            IssuedCertificate certificate,
+            @Nullable CertificateAuthority clients)
+            throws IOException, GeneralSecurityException {
         char[] password = CertificateAuthority.PASSWORD.toCharArray();
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(KeyStore.getInstance(certificate.keyStore().toFile(), password), password);
         SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(keys.getKeyManagers(), null, null);
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(
+                clients == null
+                        ? null
+                        : KeyStore.getInstance(clients.trustStore().toFile(), password));
+        tls.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
         HttpsServer server = HttpsServer.create();
-        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        server.setHttpsConfigurator(new HttpsConfigurator(tls) {
+            @Override
+            public void configure(HttpsParameters connection) {
+                SSLParameters parameters = tls.getDefaultSSLParameters();
+                parameters.setNeedClientAuth(clients != null);
+                connection.setSSLParameters(parameters);
+            }
+        });
         byte[] keySet = Files.readAllBytes(Path.of(URI.create(authority.keySetUrl())));
         server.createContext("/keys", exchange -> {
             try (exchange) {

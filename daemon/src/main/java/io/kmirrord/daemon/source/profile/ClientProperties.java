@@ -21,6 +21,8 @@ final class ClientProperties {
             "ssl.keystore.password",
             "ssl.key.password",
             OAuthKeys.TRUST + "password",
+            OAuthKeys.KEYS + "password",
+            OAuthKeys.KEY_PASSWORD,
             OAuthKeys.SECRET);
     /** Keys, also ignored ones, whose value makes the profile a secret file. */
     private static final Pattern SECRET_KEY = Pattern.compile(

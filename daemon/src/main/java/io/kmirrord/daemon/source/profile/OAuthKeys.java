@@ -20,7 +20,12 @@ record OAuthKeys(SettingsReader keys, NamedFiles named) {
     private static final String PREFIX = "sasl.oauthbearer.";
     static final String FILE = PREFIX + "token.file";
     static final String URL = PREFIX + "token.endpoint.url";
-    static final String TRUST = PREFIX + "token.endpoint.truststore.";
+    /** Replaces {@code ssl.} in the names of the JAAS options for TLS to the token endpoint. */
+    private static final String TLS = PREFIX + "token.endpoint.";
+
+    static final String TRUST = TLS + "truststore.";
+    static final String KEYS = TLS + "keystore.";
+    static final String KEY_PASSWORD = TLS + "key.password";
     static final String ID = PREFIX + "client.credentials.client.id";
     static final String SECRET = PREFIX + "client.credentials.client.secret";
     static final String SCOPE = PREFIX + "scope";
@@ -39,7 +44,18 @@ record OAuthKeys(SettingsReader keys, NamedFiles named) {
     static final String AWS_REGION = "sasl.aws.region";
     private static final Pattern REGION = Pattern.compile("[a-z]+(-[a-z]+)+-[0-9]+");
     private static final List<String> OF_ENDPOINT = List.of(
-            URL, TRUST + "location", TRUST + "type", TRUST + "password.file", ID, SECRET + ".file", SCOPE, AUDIENCE);
+            URL,
+            TRUST + "location",
+            TRUST + "type",
+            TRUST + "password.file",
+            KEYS + "location",
+            KEYS + "type",
+            KEYS + "password.file",
+            KEY_PASSWORD + ".file",
+            ID,
+            SECRET + ".file",
+            SCOPE,
+            AUDIENCE);
     static final List<String> ALL = Stream.concat(OF_ENDPOINT.stream(), Stream.of(FILE, ENCODED, AWS_FILE, AWS_REGION))
             .toList();
 
@@ -83,7 +99,12 @@ record OAuthKeys(SettingsReader keys, NamedFiles named) {
             if (!audience.isEmpty()) {
                 options.put(EndpointTokens.AUDIENCE_OPTION, audience);
             }
-            truststore(options);
+            store("truststore.", options);
+            store("keystore.", options);
+            String keyPassword = named.line(KEY_PASSWORD + ".file");
+            if (!keyPassword.isEmpty()) {
+                options.put("ssl.key.password", keyPassword);
+            }
         }
         properties.put(URL, url);
         properties.put("sasl.login.callback.handler.class", login.getName());
@@ -92,19 +113,19 @@ record OAuthKeys(SettingsReader keys, NamedFiles named) {
                 Jaas.entry("org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule", options));
     }
 
-    private void truststore(Map<String, String> options) {
-        if (!keys.isSet(TRUST + "location")) {
-            named.unused(List.of(TRUST + "password.file"), TRUST + "location is not set");
+    private void store(String store, Map<String, String> options) {
+        String key = TLS + store;
+        String option = "ssl." + store;
+        if (!keys.isSet(key + "location")) {
+            named.unused(List.of(key + "password.file"), key + "location is not set");
             return;
         }
-        String password = named.line(TRUST + "password.file");
+        String password = named.line(key + "password.file");
         // Only PEM files have no password, and Java's PKCS12 also reads JKS.
-        options.put(
-                "ssl.truststore.type",
-                keys.optional(TRUST + "type", password.isEmpty() ? "PEM" : "PKCS12", TlsKeys::type));
-        named.path(TRUST + "location", false, path -> options.put("ssl.truststore.location", path));
+        options.put(option + "type", keys.optional(key + "type", password.isEmpty() ? "PEM" : "PKCS12", TlsKeys::type));
+        named.path(key + "location", key.equals(KEYS), path -> options.put(option + "location", path));
         if (!password.isEmpty()) {
-            options.put("ssl.truststore.password", password);
+            options.put(option + "password", password);
         }
     }
 
