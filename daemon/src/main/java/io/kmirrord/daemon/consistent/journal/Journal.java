@@ -50,10 +50,12 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.TopicDeletionDisabledException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.requests.DeleteRecordsRequest;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -142,14 +144,24 @@ public final class Journal {
                 UnknownTopicOrPartitionException.class);
     }
 
-    /** Deletes the topic if it exists. No {@link Writer} may be open, or the broker would recreate it. */
+    /**
+     * Deletes the topic if it exists, or empties it on a cluster with {@code delete.topic.enable=false}. No {@link Writer} may be open, or
+     * the broker would recreate it.
+     */
     public void delete() {
         unstored = Optional.empty();
         DeleteTopicsOptions options = new DeleteTopicsOptions().timeoutMs(ADMIN_TIMEOUT_MS);
-        call(
-                "deleted",
-                admin.deleteTopics(List.of(partition.topic()), options).all(),
-                UnknownTopicOrPartitionException.class);
+        try {
+            call(
+                    "deleted",
+                    admin.deleteTopics(List.of(partition.topic()), options).all(),
+                    UnknownTopicOrPartitionException.class);
+        } catch (NoAnswerException e) {
+            if (!(e.reason() instanceof TopicDeletionDisabledException)) {
+                throw e;
+            }
+            trim(DeleteRecordsRequest.HIGH_WATERMARK);
+        }
     }
 
     private void call(String what, KafkaFuture<Void> result, Class<? extends KafkaException> harmless) {
