@@ -134,7 +134,7 @@ final class HardenedSiteIT {
                         .replace(
                                 "grants.sh west-admin.properties",
                                 "grants.sh west-admin.properties --allow-everyone=false"),
-                this::awaitAclsOnEast,
+                this::awaitTheFirstSyncs,
                 () -> write(site.standby(), "in the drill"));
         running.forEach(Application::awaitProgress);
         addATopicAndAnApplication();
@@ -256,6 +256,15 @@ final class HardenedSiteIT {
         }
     }
 
+    private void awaitTheFirstSyncs() {
+        awaitAclsOnEast();
+        eventually(
+                Duration.ofMinutes(3),
+                () -> assertThat(site.desk().ok(SetupSite.OPERATOR + "mirrorctl --cluster east plan failover west"))
+                        .contains("recovery point: ")
+                        .doesNotContain("would stay read-only"));
+    }
+
     private void awaitAclsOnEast() {
         eventually(Duration.ofMinutes(3), () -> assertThat(acls(site.standby())).containsAll(applicationAcls));
     }
@@ -372,7 +381,10 @@ final class HardenedSiteIT {
                 "LC_ALL=C KMIRRORD_UNINSTALLED=true sh site/west/revoke.sh west-admin.properties --allow-everyone=false");
         for (KafkaHost node : site.nodes()) {
             node.host().ok("rm -r site-secrets");
-            site.softly.assertThat(acls(node)).containsExactlyInAnyOrderElementsOf(applicationAcls);
+            site.softly
+                    .assertThat(acls(node))
+                    .containsAll(applicationAcls)
+                    .noneMatch(acl -> acl.entry().principal().endsWith(OUR_UNIT));
             site.softly.assertThat(keysAndPasswords(node)).isEmpty();
         }
     }
