@@ -71,6 +71,7 @@ final class SourceTextTest {
             "BrokerDrain.java",
             "BrokerReader.java",
             "ClientErrors.java",
+            "ClusterSurvey.java",
             "Delivery.java",
             "ListingEvidence.java",
             "Reaction.java",
