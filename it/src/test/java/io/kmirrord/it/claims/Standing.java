@@ -4,7 +4,7 @@ package io.kmirrord.it.claims;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /**
- * What {@code describe} says of a topic on one cluster. Immutable.
+ * The state of a topic on one cluster, according to {@code describe}. Immutable.
  *
  * @param mirror the one that replicates the topic, or else that did so last; empty if there is none
  */

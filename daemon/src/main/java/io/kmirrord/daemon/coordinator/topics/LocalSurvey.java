@@ -35,7 +35,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,14 +132,14 @@ final class LocalSurvey {
         }
     }
 
-    /** A stop or an election usually ends within seconds, so the rejection waits for it. A missing permission does not. */
+    /** A stop or an election usually ends within seconds, so the rejection waits for it. */
     private static Refusal whyUncounted(SourcePosition position) {
         return switch (position) {
             case SourcePosition.Unreadable unreadable ->
                 new Refusal(
                         RefusalCode.POSITION_UNREADABLE,
                         unreadable.detail(),
-                        !unreadable.detail().contains(Errors.TOPIC_AUTHORIZATION_FAILED.name()));
+                        true);
             case SourcePosition.Loop loop ->
                 new Refusal(
                         RefusalCode.MIRROR_LOOP,

@@ -155,7 +155,14 @@ final class LocalRecordsTest {
     void aStartIsRejectedIfTheSourcesStopOutlastsIt() {
         site.source.position(new SourcePosition.ReverseNotStopped("back", "STOPPING"));
         site.destination.write("a", 1, 10);
-        DaemonRequest.StartRequest expiring = new DaemonRequest.StartRequest(
+
+        assertThat(ask("s1", expiring()).details()).containsEntry("code", "REVERSE_NOT_STOPPED");
+        assertThat(isStarted()).isFalse();
+    }
+
+    /** Leaves no time to wait for the source. */
+    private DaemonRequest.StartRequest expiring() {
+        return new DaemonRequest.StartRequest(
                 List.of("a"),
                 List.of(),
                 7,
@@ -164,9 +171,6 @@ final class LocalRecordsTest {
                 10,
                 DaemonRequest.StartRequest.EARLIEST,
                 site.clock.get() + 4_000);
-
-        assertThat(ask("s1", expiring).details()).containsEntry("code", "REVERSE_NOT_STOPPED");
-        assertThat(isStarted()).isFalse();
     }
 
     private RecordValue.Outcome preview(String id, long confirmedLoss) {
@@ -185,13 +189,13 @@ final class LocalRecordsTest {
     @ParameterizedTest
     @ValueSource(longs = {0, 10})
     void anExistingTopicDoesNotStartWhileTheSourcesStateIsUnreadable(long written) {
-        site.source.position(new SourcePosition.Unreadable("TOPIC_AUTHORIZATION_FAILED"));
+        site.source.position(new SourcePosition.Unreadable("not authorized"));
         site.destination.write("a", 1, written);
 
-        assertThat(List.of(ask("s1", start(10)), preview("s2", 10))).allSatisfy(outcome -> {
+        assertThat(List.of(ask("s1", expiring()), ask("s2", new DaemonRequest.StartPreview(expiring(), site.clock.get() + 4_000)))).allSatisfy(outcome -> {
             assertThat(outcome.details()).containsEntry("code", "POSITION_UNREADABLE");
             assertThat(outcome.message())
-                    .contains("would truncate in a-0", "TOPIC_AUTHORIZATION_FAILED", "`mirrorctl check m`");
+                    .contains("would truncate in a-0", "not authorized", "`mirrorctl check m`");
         });
         assertThat(isStarted()).isFalse();
     }
