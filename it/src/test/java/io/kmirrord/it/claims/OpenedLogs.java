@@ -24,10 +24,19 @@ record OpenedLogs(Predicate<Option> options, Observer former, Observer opened, C
 
     /** Unless the operator has forbidden the marks of a gap, no offset that the source has assigned is assigned again. */
     void afterFailover(TopicPartition partition) {
-        if (!options.test(Option.UNMARKED) && end(opened, partition) < end(former, partition)) {
+        if (!options.test(Option.UNMARKED)
+                && !isExemptStateLog(partition.topic())
+                && end(opened, partition) < end(former, partition)) {
             violation.accept("despite its gap, %s opens at %d, below the source's %d"
                     .formatted(partition, end(opened, partition), end(former, partition)));
         }
+    }
+
+    /** Of a topic that is not compacted. {@link Option#OFFSET_GAP} gives state logs a gap too. */
+    private boolean isExemptStateLog(String topic) {
+        return !options.test(Option.OFFSET_GAP)
+                && !opened.partitions().contains(new TopicPartition(topic, 1))
+                && "-1".equals(opened.configs(topic).get("retention.ms"));
     }
 
     private static long end(Observer cluster, TopicPartition partition) {

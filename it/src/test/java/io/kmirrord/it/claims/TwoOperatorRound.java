@@ -50,7 +50,8 @@ final class TwoOperatorRound implements AutoCloseable {
         for (String cluster : List.of("west", "east")) {
             for (String mirror : shell.mirrors(cluster)) {
                 if (scenario.replays()) {
-                    replay(cluster, mirror);
+                    // Further advice could take the standby away again.
+                    shell.run(replay(cluster, mirror));
                 }
                 shell.run(Shell.on(cluster, "salvage prune " + mirror + " --older-than 1ms"));
             }
@@ -97,7 +98,7 @@ final class TwoOperatorRound implements AutoCloseable {
                         _ -> {});
             case REPAIR -> faults.repair();
             case FAILBACK -> failback(active, mirror(active, topic), "", listener);
-            case REPLAY -> replay(standby, mirror);
+            case REPLAY -> shell.runAndFollow(replay(standby, mirror), _ -> false, 0);
             case SWITCHOVER -> onStandby.accept("switchover %s");
             case PROMOTE -> onStandby.accept("promote %s --quiet-period 1s");
             case DRILL -> onStandby.accept("failover %s --drill");
@@ -119,9 +120,8 @@ final class TwoOperatorRound implements AutoCloseable {
                 .isPresent();
     }
 
-    private void replay(String cluster, String mirror) {
-        shell.runAndFollow(
-                Shell.on(cluster, "salvage replay " + mirror + " --peer " + Production.other(cluster)), _ -> false, 0);
+    private static List<String> replay(String cluster, String mirror) {
+        return Shell.on(cluster, "salvage replay " + mirror + " --peer " + Production.other(cluster));
     }
 
     private void intervene(Intervention intervention) {

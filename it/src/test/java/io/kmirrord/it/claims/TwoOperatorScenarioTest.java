@@ -33,11 +33,12 @@ final class TwoOperatorScenarioTest {
     void theSecondOperatorHasEveryCommandThatNeedsNoFileAndNoName() {
         List<String> others = new Advice(_ -> {}, _ -> {})
                 .commands().stream()
+                        .filter(name -> !name.endsWith("help"))
                         .filter(name ->
                                 Stream.of(Command.values()).noneMatch(one -> (one.line + " ").startsWith(name + " ")))
                         .toList();
         assertThat(others)
-                .isSubsetOf(
+                .containsExactlyInAnyOrder(
                         "setup",
                         "apply",
                         "export",
@@ -47,11 +48,7 @@ final class TwoOperatorScenarioTest {
                         "state import",
                         "salvage show",
                         "salvage export",
-                        "explain",
-                        "help",
-                        "generate-completion",
-                        "completion",
-                        "man");
+                        "explain");
     }
 
     @Test

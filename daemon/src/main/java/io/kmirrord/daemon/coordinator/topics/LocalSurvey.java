@@ -136,10 +136,7 @@ final class LocalSurvey {
     private static Refusal whyUncounted(SourcePosition position) {
         return switch (position) {
             case SourcePosition.Unreadable unreadable ->
-                new Refusal(
-                        RefusalCode.POSITION_UNREADABLE,
-                        unreadable.detail(),
-                        true);
+                new Refusal(RefusalCode.POSITION_UNREADABLE, unreadable.detail(), true);
             case SourcePosition.Loop loop ->
                 new Refusal(
                         RefusalCode.MIRROR_LOOP,

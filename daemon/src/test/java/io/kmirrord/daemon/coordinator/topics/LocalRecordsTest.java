@@ -192,11 +192,14 @@ final class LocalRecordsTest {
         site.source.position(new SourcePosition.Unreadable("not authorized"));
         site.destination.write("a", 1, written);
 
-        assertThat(List.of(ask("s1", expiring()), ask("s2", new DaemonRequest.StartPreview(expiring(), site.clock.get() + 4_000)))).allSatisfy(outcome -> {
-            assertThat(outcome.details()).containsEntry("code", "POSITION_UNREADABLE");
-            assertThat(outcome.message())
-                    .contains("would truncate in a-0", "not authorized", "`mirrorctl check m`");
-        });
+        assertThat(List.of(
+                        ask("s1", expiring()),
+                        ask("s2", new DaemonRequest.StartPreview(expiring(), site.clock.get() + 4_000))))
+                .allSatisfy(outcome -> {
+                    assertThat(outcome.details()).containsEntry("code", "POSITION_UNREADABLE");
+                    assertThat(outcome.message())
+                            .contains("would truncate in a-0", "not authorized", "`mirrorctl check m`");
+                });
         assertThat(isStarted()).isFalse();
     }
 
