@@ -10,6 +10,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,10 @@ final class TimeoutMarkers {
         Map<String, Object> settings = new HashMap<>(client);
         settings.remove(ConsumerConfig.GROUP_ID_CONFIG);
         settings.putAll(Map.of(
+                ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG,
+                ByteArrayDeserializer.class,
+                ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG,
+                ByteArrayDeserializer.class,
                 ConsumerConfig.ISOLATION_LEVEL_CONFIG,
                 "read_uncommitted",
                 ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
@@ -60,7 +65,7 @@ final class TimeoutMarkers {
                 });
             }
         } catch (KafkaException e) {
-            LOG.debug("transaction markers count as writes, because the logs cannot be read", e);
+            LOG.warn("transaction markers count as writes, because the logs cannot be read: {}", e.getMessage());
         }
         return found;
     }

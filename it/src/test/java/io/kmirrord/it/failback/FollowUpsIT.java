@@ -101,7 +101,7 @@ final class FollowUpsIT {
                 .flatExtracting(Config::entries)
                 .extracting(entry -> entry.name() + "=" + entry.value())
                 .contains("max.compaction.lag.ms=3600000", "delete.retention.ms=86400000")
-                .doesNotContain("min.cleanable.dirty.ratio=1"));
+                .doesNotContain("min.cleanable.dirty.ratio=1.0"));
     }
 
     private static List<String> keys(String topic) {

@@ -197,7 +197,7 @@ final class SecondDayIT {
         eventually(() -> assertThat(output("east plan failback west"))
                 .contains("topics.allowed lacks payments on node 1 of west"));
         String plan = run(ExitCode.OK, "east plan failback west" + MOVED);
-        assertThat(compactionConfigs(east)).as("no standby yet").containsEntry("min.cleanable.dirty.ratio", "1");
+        assertThat(compactionConfigs(east)).as("no standby yet").containsEntry("min.cleanable.dirty.ratio", "1.0");
         run(ExitCode.OK, "east failback west --yes --active east --confirm-loss 5" + MOVED);
         assertThat(plan).contains("--confirm-loss 5").doesNotContain("both clusters", "--active");
     }
