@@ -3,6 +3,8 @@ package io.kmirrord.cli.verb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.bridge.truncation.Obstacle;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.CliError;
@@ -10,6 +12,10 @@ import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.Json;
 import io.kmirrord.cli.io.Sizes;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.EffectId;
+import io.kmirrord.statemachine.Memory;
+import io.kmirrord.statemachine.Position;
+import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -24,6 +30,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
@@ -121,6 +128,48 @@ final class DrillTest {
         assertThat(run(ExitCode.OK, "end-drill west --yes"))
                 .contains("`mirrorctl failover west`", "the active groups cannot be listed");
         assertRestored();
+    }
+
+    @Test
+    void onlyALogThatHadRecordsAtTheStopNeedsConsentToBeEmptied() {
+        run(ExitCode.OK, "failover west --drill --topics users");
+        cluster.state.seed(new StateRecord(
+                new RecordKey.TombstoneHistory("west", "users", true),
+                new TombstoneHistory(86_400_000, List.of(), 0, null, 1)));
+        cluster.obstacle = new Obstacle(Obstacle.Kind.FROM_SCRATCH, "broker 2 has compacted it");
+        grantStarts();
+
+        stopUsersAtEpoch(3, 21);
+        assertThat(run(ExitCode.REFUSED, "end-drill west --yes")).contains("--overwrite-local");
+        stopUsersAtEpoch(-1, 22);
+        run(ExitCode.OK, "end-drill west --yes");
+    }
+
+    private void stopUsersAtEpoch(int lme, int step) {
+        long generation = Objects.requireNonNull(
+                        MirrorSnapshot.of(view, "west").topics().get("users"))
+                .generation();
+        EffectId id = Samples.recorded(StateName.STOPPED, generation, step, null, 0, -1)
+                .id();
+        Position stop = new Position("west-id", lme, 5, 1 << 20, FakeCluster.NOW_MS);
+        cluster.state.seed(Samples.record(
+                "west",
+                "users",
+                0,
+                new Recorded(
+                        id,
+                        StateName.STOPPED,
+                        "",
+                        StateName.STOPPED,
+                        Memory.beginning(null),
+                        -1,
+                        stop,
+                        -1,
+                        -1,
+                        null,
+                        0,
+                        -1,
+                        5)));
     }
 
     @Test

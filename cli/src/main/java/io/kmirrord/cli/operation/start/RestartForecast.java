@@ -53,7 +53,9 @@ record RestartForecast(Invocation call, Destination destination, StartRequestPla
         }
         destination.lookup().obstacles(List.copyOf(stops.keySet())).forEach((truncation, found) -> {
             Stop stop = Objects.requireNonNull(stops.get(truncation));
-            if (found.writtenAfter(stop.position().contactMs()).kind() == Obstacle.Kind.FROM_SCRATCH) {
+            // Emptying a log that was empty at the stop removes only the drill's records.
+            if (!stop.position().wasEmpty()
+                    && found.writtenAfter(stop.position().contactMs()).kind() == Obstacle.Kind.FROM_SCRATCH) {
                 emptied.add(stop.partition());
             }
         });
