@@ -62,7 +62,10 @@ final class DemoIT {
                 .isEqualTo(story.path("acknowledged").asLong() - 12);
         assertThat(story.path("duplicates").asLong(-1)).isZero();
         assertThat(story.at("/bank/exact").asInt()).isEqualTo(40);
-        assertThat(demo.err()).contains("salvaged and truncated");
+        assertThat(demo.err())
+                .containsSubsequence("the first records are on the destination", "writing the workload: producers")
+                .contains("salvaged and truncated")
+                .doesNotContain("consistent.failover");
         assertThat(children()).isSubsetOf(before);
     }
 

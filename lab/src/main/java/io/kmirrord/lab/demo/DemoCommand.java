@@ -21,9 +21,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -48,6 +50,9 @@ import picocli.CommandLine.Option;
 public final class DemoCommand implements Callable<Integer> {
     /** First part of the name of every topic. */
     private static final String TOPICS = "demo-";
+
+    /** It is written quickly, and its deletions must precede the first transaction, whose journal would delay them. */
+    private static final String FIRST = "trimmed";
 
     private final Console console;
 
@@ -127,17 +132,24 @@ public final class DemoCommand implements Callable<Integer> {
         Site running = reversible
                 .map(ReversibleSite::site)
                 .orElseGet(() -> Site.start(spec, List.of(TOPICS), folder, cleanup, this::note));
-        var topics = write(running);
+        Duration timeout = Duration.ofSeconds(timeoutSeconds);
+        List<TopicReport> topics = new ArrayList<>(write(running, FIRST::equals));
         note("starting " + Plural.of(running.destination().brokers().size(), "daemon"));
-        var daemons = System.nanoTime();
-        running.mirror(topics.stream().map(TopicReport::topic).toList(), Duration.ofSeconds(timeoutSeconds), console);
-        new Arrival(running, topics, this::note).await(Duration.ofSeconds(timeoutSeconds));
-        var mirrored = millisSince(daemons);
+        long daemons = System.nanoTime();
+        running.mirror(names(topics), timeout, console);
+        new Arrival(running, topics, this::note).await(timeout);
+        long mirrored = millisSince(daemons);
+        note("the first records are on the destination after " + millisSince(begin) / 1_000 + " s");
+        List<TopicReport> others = write(running, name -> !name.equals(FIRST) && !name.equals("bulk"));
+        topics.addAll(others);
+        long started = System.nanoTime();
+        running.start(names(others), timeout, console);
+        new Arrival(running, topics, this::note).await(timeout);
+        mirrored += millisSince(started);
         note("comparing source and replicas");
         var rows = new Comparison(running).compare(topics);
         Console progress = new Console(console.err(), console.err());
-        Optional<Accounts> story =
-                reversible.map(clusters -> new Story(clusters, progress, Duration.ofSeconds(timeoutSeconds)).tell());
+        Optional<Accounts> story = reversible.map(clusters -> new Story(clusters, progress, timeout).tell());
         return DemoReport.of(
                 spec.sourceVersion().toString(),
                 spec.destinationVersion().toString(),
@@ -147,11 +159,14 @@ public final class DemoCommand implements Callable<Integer> {
                 story.orElse(null));
     }
 
-    private List<TopicReport> write(Site running) {
+    private static List<String> names(List<TopicReport> topics) {
+        return topics.stream().map(TopicReport::topic).toList();
+    }
+
+    private List<TopicReport> write(Site running, Predicate<String> scenarios) {
         var replicas = Math.min(3, running.source().brokers().size());
         var workload = WorkloadSpec.whole(TOPICS, seed, Instant.now()).withReplicationFactor(replicas);
-        var names =
-                Workload.names().stream().filter(name -> !name.equals("bulk")).toList();
+        var names = Workload.names().stream().filter(scenarios).toList();
         return Workload.write(
                 running.application(running.source()), workload, names, name -> note("writing the workload: " + name));
     }

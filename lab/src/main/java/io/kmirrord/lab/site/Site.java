@@ -153,10 +153,12 @@ public final class Site {
                 "--source",
                 security.map(users -> SiteSecurity.PROFILE).orElseGet(source::bootstrapServers),
                 "--set",
-                "replication.factor=" + replicas,
-                // The comparison expects equal log start offsets immediately, and a journal delays deletions.
-                "--set",
-                "consistent.failover=false");
+                "replication.factor=" + replicas);
+        start(topics, timeout, console);
+    }
+
+    /** Starts more topics, after {@link #mirror}. */
+    public void start(List<String> topics, Duration timeout, Console console) {
         verb(console, "start", MIRROR, "--topics", String.join(",", topics), "--timeout", timeout.toSeconds() + "s");
     }
 
